@@ -151,7 +151,7 @@ function openScheduleLesson(page: Page, show: string): Promise<void> {
   const schedule = { text: 'r1(x) r2(x) w1(x) c1 w2(x) c2', mode: 'optimistic', show };
   return open(
     page,
-    `?step=1${customLessonLink({ script: [{ id: 'a', schedule, say: 'Look.' }] })}`,
+    `?step=1${customLessonLink({ script: [{ id: 'a', schedule, title: 'Two withdrawals.', say: 'Look.' }] })}`,
   );
 }
 
@@ -174,7 +174,7 @@ for (const view of VIEW_NAMES)
     browser,
   }) => {
     await (WAYS[view]?.(page) ?? open(page, `?bench=${addressOfView(view)}`, STORY));
-    await expect(page.locator('.stage')).toHaveAttribute('data-view', view);
+    await expect(page.locator('.stage').first()).toHaveAttribute('data-view', view);
     await expectSameScreen(page, browser);
   });
 
@@ -226,7 +226,8 @@ test('a link from the first screen opens its cluster on the workbench', async ({
 }) => {
   await open(page, '?bench', STORY);
   await byPalette(page, 'Show the first screen');
-  await expectSameScreen(page, browser, { differs: { moment: expect.any(String) } });
+  // The first screen has no tabs and no clock.
+  await expectSameScreen(page, browser, { differs: { view: 'ring', moment: '8.03 s' } });
 });
 
 test('a link opens the bank with its accounts', async ({ page, browser }) => {

@@ -50,6 +50,7 @@ test('the headline, its action and five rows are fully visible, and a row links 
   await split.getByRole('button', { name: 'Why?' }).click();
   await expect(page.getByRole('region', { name: 'Why' })).toContainText(/You asked PD to split/i);
   await page.keyboard.press('Escape');
+  await noticeBar(page).getByRole('button', { name: 'Back to now' }).click();
 
   // An error notice stays until the next action.
   await page.getByRole('button', { name: 'Move money' }).click();

@@ -1,8 +1,11 @@
 // Tests Loom in a second tab, in an iframe, without a clipboard, and in an old browser.
 
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { root } from '../src/scripts/project.mjs';
 import { expect, freshTest as test } from './support/test.ts';
 import { examplesOf } from '../src/testing/manual.ts';
 import { openLoom } from './support/live-page.ts';
@@ -104,7 +107,10 @@ test('the manual’s iframe plays its lesson from another origin, twice on one p
 test('an old browser shows which versions Loom needs', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(Array.prototype, 'toSorted'));
   await page.goto('/');
-  await expect(page.getByText('This browser is too old. Loom needs Chrome')).toBeVisible();
+  const promised = /It needs (Chrome.*?), or later/.exec(
+    readFileSync(join(root, 'README.md'), 'utf8'),
+  )![1];
+  await expect(page.getByText(`This browser is too old. Loom needs ${promised}`)).toBeVisible();
 });
 
 test('the bank fits 1024 by 730', async ({ page }) => {

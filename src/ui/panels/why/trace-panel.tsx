@@ -29,6 +29,12 @@ function play({ session, source }: Live, { from, to }: TraceSpan, reducesMotion:
   source.lookBack.replay({ from, to, parts: [{ from, to, wallMs: WATCH_MS }] });
 }
 
+/** The trace's headline, which a phone also shows while the panel is closed. */
+export function TraceQuestion(): string {
+  const { found } = useTrace();
+  return found === null ? t('Trace') : unbroken(found.brief.question);
+}
+
 export function TracePanel() {
   const live = useLive();
   const { key, subject, found } = useTrace();
@@ -46,7 +52,9 @@ export function TracePanel() {
       data-away={isTraceHidden || undefined}
     >
       <header className="why-top">
-        <h2>{found === null ? t('Trace') : unbroken(found.brief.question)}</h2>
+        <h2>
+          <TraceQuestion />
+        </h2>
         <CloseButton closes={t('Close the trace')} onClose={closeTrace} />
       </header>
       <WholeLines className="why-body">

@@ -5,7 +5,6 @@ import type { ReactNode } from 'react';
 import { create } from 'zustand';
 import { openSession } from '../../../browser/page/session.ts';
 import { t } from '../../../language/translate.ts';
-import { viewAt } from '../../../projections/pictures/views/names.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { actingInPast } from '../../actions/act-in-past.ts';
 import { playScene } from '../../actions/lesson/scene-player.ts';
@@ -88,9 +87,9 @@ async function openRoute(step: number | undefined): Promise<void> {
   const route = routeNow();
   if (route.screen === 'first') return openCluster(route.moment ?? '');
   if (route.screen === 'bench') {
-    setViewer({ view: viewAt(route.view) });
     await openCluster(route.moment ?? '');
-    return showLinked(useEmbed.getState().cluster, route.linked);
+    const { view, linked } = route;
+    return showLinked(useEmbed.getState().cluster, view ? { ...linked, view } : linked);
   }
   if (route.screen === 'schedule') {
     const opened = (await import('../schedule/schedule-embed.tsx')).openScheduleEmbed(route);

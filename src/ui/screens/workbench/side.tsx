@@ -35,6 +35,8 @@ const PROGRAM = (
 
 const TracePanel = lazily(() => import('../../panels/why/trace-panel.tsx'), 'TracePanel');
 
+const TraceQuestion = lazily(() => import('../../panels/why/trace-panel.tsx'), 'TraceQuestion');
+
 const TRACE = (
   <Loading>
     <TracePanel />
@@ -95,6 +97,7 @@ function Headline() {
   const { what, then } = useNarration();
   const view = useView();
   const isOwnCluster = useScene(({ scene, watched }) => scene === null && watched === null);
+  const isTrace = isOwnCluster && view === 'trace';
   const hasStep =
     isOwnCluster && view !== 'calls' && view !== 'trace' && VIEW_PARTS[view].Panel === undefined;
   return (
@@ -105,8 +108,8 @@ function Headline() {
         aria-expanded={false}
         onClick={() => showSide('now')}
       >
-        <strong>{what}</strong>
-        {then !== null && <span>{then}</span>}
+        <strong>{isTrace ? <TraceQuestion /> : what}</strong>
+        {then !== null && !isTrace && <span>{then}</span>}
         <Icon name="down" />
       </button>
       {hasStep && (
