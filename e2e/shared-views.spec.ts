@@ -178,7 +178,7 @@ for (const view of VIEW_NAMES)
     await expectSameScreen(page, browser);
   });
 
-test('a link opens Why at its marked step @ci', async ({ page, browser }) => {
+test('a link opens Why at its marked step', async ({ page, browser }) => {
   await open(page, '?bench', STORY);
   await button(page, 'Why so slow?').click();
   await page.locator('.why-step').nth(3).click();
@@ -267,7 +267,7 @@ for (const scene of ['elect&step=3', 'two-leaders&step=9'])
     await expectSameScreen(page, browser, { differs });
   });
 
-test('a link opens a schedule’s crash @ci', async ({ page, browser }) => {
+test('a link opens a schedule’s crash', async ({ page, browser }) => {
   await open(page, '?schedule=lost-update&crashes');
   await page.locator('.crash-square').nth(1).click();
   await expectSameScreen(page, browser, { copy: fromMenu(page) });

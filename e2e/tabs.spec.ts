@@ -36,6 +36,26 @@ test('a second tab can open the lessons, and its class links warn about localhos
   );
 });
 
+test('a second tab opens the cluster when the user returns to it after closing the first', async ({
+  page,
+  context,
+}) => {
+  const { cluster } = await openLoom(page, '?host=one&bench');
+  const second = await context.newPage();
+  await openLoom(second, '?host=one&bench', 'elsewhere');
+  // A driven browser treats every tab as visible, so it never sends this event by itself.
+  const returnToTab = () =>
+    second.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+  const rows = () => second.evaluate(async () => (await window.lab.clusters.list()).clusters);
+  await returnToTab();
+  expect(await rows()).toMatchObject([{ open: 'elsewhere' }]);
+  await page.close();
+  await expect.poll(rows).toMatchObject([{ open: 'no' }]);
+  await returnToTab();
+  await expect(second.getByRole('button', { name: 'Write a key' })).toBeVisible();
+  expect(await rows()).toMatchObject([{ id: cluster?.id, open: 'here' }]);
+});
+
 test('when two tabs each save and finish a lesson, both lessons are kept', async ({
   page,
   context,

@@ -55,6 +55,19 @@ test('a link that is pasted into a page with the same view keeps that view', asy
   expect(page.css('.stage').dataset['view']).toBe('steps');
 });
 
+test('a link to the Transactions tab keeps its expanded commit, added key and earlier transactions', async () => {
+  const sender = await openPage('?bench=transactions&seed=1&storage=memory');
+  const transfer = ['begin', 'put ann 1', 'wait 1s', 'commit', 'wait 1s'];
+  await sender.run('wait 2s', ...Array.from({ length: 8 }, () => transfer).flat());
+  await sender.click(sender.css('.steps-older button'));
+  await sender.click(sender.css('.step-fold'));
+  await sender.click('+ Key');
+  await sender.fill(sender.css('.step-prompt input'), 'a-b c');
+  await sender.press('{Enter}');
+  const table = sender.texts('.key-stack, .step-row');
+  expect((await follow(sender)).texts('.key-stack, .step-row')).toEqual(table);
+});
+
 test('time stands at a link’s moment until the receiver acts, unless they stop it themselves', async () => {
   const link = await copyLink(await openRun(['wait 2s']));
   for (const keys of ['', '  ']) {

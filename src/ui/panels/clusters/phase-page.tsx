@@ -1,8 +1,8 @@
 // Renders the pages shown while the cluster is not running: it is starting, is locked by another tab, was saved by a
 // newer Loom, or is out of storage. Each explains what happened and whether data is safe, and offers a way to continue.
 
-import { useState, type ReactNode } from 'react';
-import type { Phase } from '../../../browser/protocol/session-types.ts';
+import { useEffect, useState, type ReactNode } from 'react';
+import type { Phase, Session } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { upgradeWords, freeSpaceAdvice } from '../../../browser/protocol/storage-advice.ts';
@@ -10,7 +10,8 @@ import { Logo } from '../../components/icon.tsx';
 import { deferred } from '../../components/deferred.ts';
 import { openList, reloadPage } from '../../navigation/navigate.ts';
 import { copyText } from '../../platform/clipboard.ts';
-import { useSessionState } from '../../state/cluster/live.ts';
+import { useSession, useSessionState } from '../../state/cluster/live.ts';
+import { reportFailure } from '../../state/selection/viewer-store.ts';
 
 const ClusterRows = deferred(() => import('./cluster-list.tsx'), 'ClusterRows');
 const NewClusterForm = deferred(() => import('./new-cluster.tsx'), 'NewClusterForm');
@@ -68,16 +69,33 @@ const Waiting = () => (
   </Page>
 );
 
-const Elsewhere = () => (
-  <Page title={t('This cluster is open in another tab')}>
-    <p>
-      {t(
-        'Only one tab at a time can run a cluster, because both would write to the same databases. Close the other tab and reload this one, or work with another cluster here.',
-      )}
-    </p>
-    <ContinueOptions first="new" />
-  </Page>
-);
+async function openIfFree(session: Session): Promise<void> {
+  const { clusters } = await session.clusters.list();
+  const row = clusters.find(({ id }) => id === session.state().cluster?.id);
+  if (row?.open === 'no') await session.clusters.open(row.id);
+}
+
+function Elsewhere(): ReactNode {
+  const session = useSession();
+  // Check only when the user returns. Waiting for the lock would take the cluster from a tab that is merely reloading.
+  useEffect(() => {
+    const onVisibility = (): void => {
+      if (!document.hidden) void openIfFree(session).catch(reportFailure);
+    };
+    document.addEventListener('visibilitychange', onVisibility);
+    return () => document.removeEventListener('visibilitychange', onVisibility);
+  }, [session]);
+  return (
+    <Page title={t('This cluster is open in another tab')}>
+      <p>
+        {t(
+          'Only one tab at a time can run a cluster, because both would write to the same databases. Close the other tab and reload this one, or work with another cluster here.',
+        )}
+      </p>
+      <ContinueOptions first="new" />
+    </Page>
+  );
+}
 
 const Newer = ({ where, gaveWay }: Extract<Phase, { name: 'newer' }>) => (
   <Page

@@ -7,10 +7,7 @@ import { bytesOfPrintable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import { freeNames } from '../../../projections/explanations/actions/key-kinds.ts';
 import { stepsHeadline } from '../../../projections/explanations/actions/steps-headline.ts';
-import type {
-  StepsTable,
-  StepsTableOptions,
-} from '../../../projections/pictures/steps/steps-table.ts';
+import type { StepsTable } from '../../../projections/pictures/steps/steps-table.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { unitsOf } from '../../../projections/topics/attempts/units.ts';
 import { verdictWords } from '../../../projections/topics/attempts/verdict-words.ts';
@@ -34,6 +31,7 @@ import { Field, Prompt } from './prompt-form.tsx';
 import { StepsColumns } from './steps-columns.tsx';
 import { stepsLayout } from './steps-layout.ts';
 import { StepsList } from './steps-list.tsx';
+import { useTableOptions } from './table-options.ts';
 import { MIN_COLUMNS_WIDTH, SCALE_MIN, SCROLLBAR } from './table-parts.ts';
 import { hidesVerdict, useTable } from './use-table.ts';
 
@@ -68,7 +66,7 @@ export function StepsView(props: ViewProps): ReactNode {
 }
 
 function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNode {
-  const [options, setOptions] = useState<StepsTableOptions>({});
+  const [options, setOptions] = useTableOptions();
   const table = useTable(options);
   const canAct = useRoute(isOnBench);
   const { rows, hiddenKeys, hiddenTransactions, verdict } = table;
