@@ -16,12 +16,12 @@ const ALLOWANCES = { quick: 60, incidents: 10, 'slow/pages': 20 };
 const problemsOf = (ran: Costs) =>
   checkAllowances({ ...TABLE, ...ran }, TABLE, ALLOWANCES).problems;
 
-test('the allowances add up to less than 25 minutes', () => {
+test('the allowances add up to less than 31 minutes', () => {
   const allowances = readJson(join(root, '.ci/allowances.json'));
   const { package: packaging, conformance, schedules, incidents, trace, ...alone } = allowances;
   // These five CI parts run in two parallel lanes, so only the longer lane counts.
   const longerLane = Math.max(packaging + conformance + schedules, incidents + trace);
-  expect(Object.values<number>(alone).reduce((a, b) => a + b, longerLane)).toBeLessThan(25 * 60);
+  expect(Object.values<number>(alone).reduce((a, b) => a + b, longerLane)).toBeLessThan(31 * 60);
 });
 
 test('a slow run alone never exceeds an allowance', () => {

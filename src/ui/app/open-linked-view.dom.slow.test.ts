@@ -68,7 +68,7 @@ test('a link to the Transactions tab keeps its expanded commit, added key and ea
   expect((await follow(sender)).texts('.key-stack, .step-row')).toEqual(table);
 });
 
-test('time stands at a link’s moment until the receiver acts, unless they stop it themselves', async () => {
+test('time is stopped at a link’s moment until the receiver acts, unless they stop it themselves', async () => {
   const link = await copyLink(await openRun(['wait 2s']));
   for (const keys of ['', '  ']) {
     const receiver = await asNewcomer(link);
