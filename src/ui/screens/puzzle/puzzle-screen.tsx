@@ -52,12 +52,12 @@ function useStoredAttempt(puzzle: Puzzle, answer: PuzzleAnswer) {
   useEffect(() => void writeLocal('sessionStorage', key, attempt), [key, attempt]);
   // Show a fix that another tab has stored, unless the student has begun one here.
   const { fix } = answer;
-  useEffect(() => {
-    if (fix === null || !isAllowed(puzzle, fix)) return;
-    setAttempt((before) =>
-      equalPlain(before.fix, unchangedFix(puzzle)) ? { ...before, fix } : before,
-    );
-  }, [puzzle, fix]);
+  const [seenFix, setSeenFix] = useState<PuzzleAnswer['fix']>(null);
+  if (fix !== null && !equalPlain(fix, seenFix)) {
+    setSeenFix(fix);
+    if (isAllowed(puzzle, fix) && equalPlain(attempt.fix, unchangedFix(puzzle)))
+      setAttempt({ ...attempt, fix });
+  }
   const change = useCallback(
     (fields: Partial<PuzzleAttempt>) => setAttempt((before) => ({ ...before, ...fields })),
     [],
