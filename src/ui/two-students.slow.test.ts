@@ -176,6 +176,9 @@ const ACTIONS: Readonly<Record<string, (turn: Turn) => void>> = {
     const name = page.ownedNow('vote');
     const text = `${step}`;
     const isRight = below(rng, 3) === 0;
+    // Only the editor's text can be tested, so it is typed first.
+    page.noteWork(name, { text });
+    model.replace(person, 'draft', step);
     page.noteWork(name, { tries: page.workOn(name).tries + 1 });
     page.noteWork(name, { tested: { text, verdict: 'any' }, ...(isRight && { solved: text }) });
     if (isRight) model.replace(person, 'solved', step);
