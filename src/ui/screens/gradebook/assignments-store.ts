@@ -21,6 +21,7 @@ import {
   pointsOf,
   readAssignment,
   readCustomPuzzle,
+  revisionNumber,
   storageNameOf,
   TASKS_MAX,
   withheldProblem,
@@ -98,8 +99,12 @@ export function removeAssignment(assignment: Assignment): void {
   );
 }
 
-export const saveAssignment = (assignment: Assignment): void =>
-  download(writeAssignmentText(assignment), `${fileNameOf(assignment)}.yaml`, 'application/yaml');
+/** Each revision gets its own name, because the teacher needs the earlier files to grade earlier hand-ins. */
+export function saveAssignment(assignment: Assignment): void {
+  const revision = revisionNumber(assignment);
+  const name = fileNameOf(assignment) + (revision > 1 ? `-revision-${revision}` : '');
+  download(writeAssignmentText(assignment), `${name}.yaml`, 'application/yaml');
+}
 
 /** Returns the assignment embedded in this page if it is a copy of Loom saved for a class, and otherwise null. */
 export const carriedAssignment = (): AssignmentRead | null =>

@@ -142,6 +142,8 @@ test('a lesson that was edited after it was assigned goes out as a new revision,
     assignmentFragment(assignmentWith([{ lesson: { ...QUIZ, script } }], { revision: 2 })),
   );
 
+  expect((await savedBy(page, 'Save your file')).name).toBe('week-1-revision-2.yaml');
+
   await page.click('Open the gradebook');
   const work = quizWork({ kill: 'no', restart: 'yes' });
   await addFiles(page, { 'a.json': handInFile(ONLY_QUIZ, 'Ann Lee', work) });
@@ -157,6 +159,23 @@ test.each([
   await page.click('Copy the link for the class');
   expect(new URL(await page.clipboard()).hash).toBe(
     assignmentFragment(assignmentWith([{ lesson: { ...QUIZ, title } }])),
+  );
+});
+
+test.each([
+  [{ question: 'Will S3 remain?' }, 1, /^$/],
+  [{ answer: 'yes' }, 1, /^Earlier hand-ins will be graded by the new answer/],
+  [{ question: 'Will S3 go down?', answer: 'yes' }, 2, /^Updating makes revision 2/],
+])('a question with the change %j goes out as revision %i', async (change, revision, note) => {
+  const script = QUIZ.script.map((step) =>
+    'ask' in step && step.id === 'kill' ? { ...step, ask: { ...step.ask, ...change } } : step,
+  );
+  const page = await openFiltered(afterEditing({ script }), 'own tasks');
+  expect(page.texts('.changed-tasks .desk-note').join()).toMatch(note);
+  await page.click('Update the copy');
+  await page.click('Copy the link for the class');
+  expect(new URL(await page.clipboard()).hash).toBe(
+    assignmentFragment(assignmentWith([{ lesson: { ...QUIZ, script } }], { revision })),
   );
 });
 

@@ -26,6 +26,7 @@ import { storedPuzzles } from '../../state/library/custom-puzzles.ts';
 import { customLesson, hasMistake, useCustomScenes } from '../../state/library/custom-scenes.ts';
 import { isSameScene } from '../../state/library/stored-scenes.ts';
 import { assignmentNamed } from './assignments-store.ts';
+import { asksAnotherQuestion } from './changed-questions.ts';
 
 export interface ChangedTask {
   /** The assignment's copy. */
@@ -123,7 +124,10 @@ function gradedPartOf(task: Task): unknown {
 export function withTasks(assignment: Assignment, tasks: readonly Task[]): Assignment {
   const isGradedAlike = (old: Task): boolean =>
     tasks.some(
-      (task) => keyOf(task) === keyOf(old) && equalPlain(gradedPartOf(task), gradedPartOf(old)),
+      (task) =>
+        keyOf(task) === keyOf(old) &&
+        equalPlain(gradedPartOf(task), gradedPartOf(old)) &&
+        !asksAnotherQuestion(old, task),
     );
   if (assignment.tasks.every(isGradedAlike)) return { ...assignment, tasks };
   const { id } = assignment;
