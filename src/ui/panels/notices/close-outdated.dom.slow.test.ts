@@ -2,7 +2,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
-import { openPage } from '../../../testing/dom/open-page.ts';
+import { openPage, reload } from '../../../testing/dom/open-page.ts';
 
 const NEW_CLUSTER = { stores: 3, clients: 1, seed: 2, settings: {} };
 
@@ -89,6 +89,16 @@ test('the notice about a copied link leaves with its schedule', async () => {
   await page.fill('As a textbook writes it', 'w1(x) c1');
   await page.wait(1000);
   expect(page.text()).not.toContain('Copied.');
+});
+
+test('a power cut of the user’s cluster is not reported in a lesson', async () => {
+  const before = await openPage('?bench&seed=1');
+  await before.run('wait 3s', 'put ann 1', 'wait 1s');
+  const page = await reload(before);
+  for (const name of ['Share', /^Save as a lesson/]) await page.click(name);
+  await expect.poll(() => page.has('Add a question'), { timeout: 30_000 }).toBe(true);
+  await page.settle();
+  expect(noticeOf(page)).not.toContain('power cut');
 });
 
 test('a file’s refusal leaves with the screen', async () => {

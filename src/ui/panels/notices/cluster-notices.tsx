@@ -13,7 +13,7 @@ import { saveHistory } from '../../actions/report-and-save.ts';
 import { act } from '../../actions/tools.ts';
 import { lazily } from '../../components/lazy-component.ts';
 import { isEmbedded, useRoute } from '../../navigation/navigate.ts';
-import { isOnBench } from '../../navigation/route.ts';
+import { isOnBench, routeKindOf } from '../../navigation/route.ts';
 import { copyText } from '../../platform/clipboard.ts';
 import { showNotice, type NoticeButton } from '../../platform/notices.ts';
 import { useOffline } from '../../platform/offline.ts';
@@ -33,6 +33,8 @@ const PlaygroundNotices = lazily(() => import('./playground-notices.tsx'), 'Play
 export function ClusterNotices() {
   const { notices, storage, violations, edition, cluster, playground } = useSessionState();
   const isInScene = useInScene();
+  // The route tells this earlier than the scene does, which is still unset while a lesson loads.
+  const isOwnCluster = useRoute(routeKindOf) === 'cluster';
   const isBench = useRoute(isOnBench);
   // Hide the storage and restart notices in a presentation, where they would only distract the audience.
   const isPresenting = useRoute(({ present }) => present === true);
@@ -45,7 +47,7 @@ export function ClusterNotices() {
   const editionNote = violations.length > 0 && !isSceneEdition ? editionWords(edition) : null;
   return (
     <>
-      {!isInScene && !isPresenting && !isBench && <PowerCut />}
+      {isOwnCluster && !isPresenting && !isBench && <PowerCut />}
       {storage.kind === 'memory' && expectsStorage && !isLossShown && (
         <PersistentNotice
           topic="memory"
