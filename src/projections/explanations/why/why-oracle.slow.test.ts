@@ -30,6 +30,7 @@ const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
 const RARE_SEEDS = process.env['LOOM_WHY_RUNS']
   ? []
   : [
+      99,
       133,
       1036,
       1256,

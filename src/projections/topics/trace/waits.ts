@@ -109,12 +109,16 @@ const LEADERLESS: readonly string[] = [
 const isRetry = ({ span, backoff }: PathRow): boolean =>
   (span.kind === 'failed' && span.facts.error !== 'DataIsNotReady') || backoff === 'error';
 
+/** Whether the call is pending, and no response is coming. */
+const isUnanswered = ({ isOpen, children }: TraceSpan): boolean =>
+  isOpen && children.at(-1)?.cost === 'answer';
+
 /**
  * Checks whether a pending call is bound to fail: either no response is coming, or the response in flight carries the
  * same error as the previous row.
  */
 const isDoomed = ({ span, coming = null }: PathRow, before: PathRow): boolean =>
-  span.isOpen && (span.children.at(-1)?.cost === 'answer' || coming === before.span.facts.error);
+  isUnanswered(span) || (span.isOpen && coming === before.span.facts.error);
 
 /** Merges each run of failed calls and backoffs into one row, and attributes its time to the cause of the failures. */
 function withRetries(query: Query, rows: readonly PathRow[]): PathRow[] {
@@ -142,6 +146,8 @@ function withRetries(query: Query, rows: readonly PathRow[]): PathRow[] {
       if (reason === null) return span;
       // If a Region lookup had to wait for PD, keep that attribution instead of blaming the earlier failed call.
       if (span.kind === 'lookup' && span.children.some(({ kind }) => kind === 'wait')) return span;
+      // A store that never answers is not a routing problem, even if a redirect led the client there.
+      if (reason.wait === 'route' && isUnanswered(span)) return span;
       const { wait, facts } = reason;
       waits.push(wait);
       // If a call timed out, or a store held it before refusing it, its child spans already show where it was stuck.
