@@ -52,17 +52,19 @@ export function stepRows(context: StepContext): StepRows {
       link === links.findLast(({ key }) => key === link.key) &&
       (link.type === 'lock' || link.type === 'commit' || step.does === 'rollback'),
   );
+  const unfolded = unfold(context, result, parts, planned.length > 0);
   const folded: StepsRow = {
     ...result,
     ...(deadlock && step.failure && { ...deadlock, label: result.label, isPart: false }),
-    n: parts.at(-1)?.n ?? result.n,
+    // A read ends after its last part, and may return a version that was written in between.
+    n: (step.does === 'read' ? unfolded : parts).at(-1)?.n ?? result.n,
     links: [...lasting, ...result.links, ...(deadlock?.links ?? [])],
     changes: parts.flatMap(({ changes }) => changes),
   };
   const canFold = planned.length === 0 && (isOver || parts.length === 0);
   return {
     folded: canFold ? withOwner(folded) : null,
-    unfolded: [...unfold(context, result, parts, planned.length > 0), ...planned].map(withOwner),
+    unfolded: [...unfolded, ...planned].map(withOwner),
     isSimple:
       parts.length === 0 ||
       (step.does !== 'commit' && (!hasMet || (deadlock !== undefined && step.failure !== null))),

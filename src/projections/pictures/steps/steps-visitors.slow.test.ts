@@ -14,7 +14,7 @@ const FIRST = Number(process.env['LOOM_SEED'] ?? 1);
 const SEEDS = Array.from({ length: Number(USER_COUNT ?? sampled(3, 40)) }, (_, i) => FIRST + i);
 
 /** Seeds that have exposed bugs in the past. */
-const REGRESSION_SEEDS = USER_COUNT ? [] : [54, 2057, 2121, 3081];
+const REGRESSION_SEEDS = USER_COUNT ? [] : [54, 2057, 2121, 3081, 61_907];
 
 const counts: Record<string, number> = {};
 afterAll(() => void (USER_COUNT && process.stdout.write(`${JSON.stringify(counts)}\n`)));
