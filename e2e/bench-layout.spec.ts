@@ -87,14 +87,8 @@ test('40 Regions fit every size with every panel and in every view', async ({ pa
   ).toEqual([]);
 });
 
-test('long names of a history and a cluster push nothing over another part of the top bar', async ({
-  page,
-}) => {
-  await openBench(page, 3, ['back to 3s']);
-  await page.evaluate(async () => {
-    await window.lab.histories.rename(2, 'The leader dies before committing');
-    await window.lab.clusters.rename(window.lab.status().cluster!.id, 'The cluster of week three');
-  });
+/** Expects the top bar's buttons to follow each other without overlap, and to end inside the window. */
+async function expectBarToFit(page: Page): Promise<void> {
   for (const width of [1240, 1280, 1400]) {
     await page.setViewportSize({ width, height: 720 });
     await settled(page);
@@ -109,6 +103,24 @@ test('long names of a history and a cluster push nothing over another part of th
       [...edges, width].toSorted((a, b) => a - b),
     );
   }
+}
+
+test('long names of a history and a cluster push nothing over another part of the top bar', async ({
+  page,
+}) => {
+  await openBench(page, 3, ['back to 3s']);
+  await page.evaluate(async () => {
+    await window.lab.histories.rename(2, 'The leader dies before committing');
+    await window.lab.clusters.rename(window.lab.status().cluster!.id, 'The cluster of week three');
+  });
+  await expectBarToFit(page);
+});
+
+test('the Calls tab pushes nothing out of the top bar', async ({ page }) => {
+  await page.goto('/?host=one&storage=memory&scene=first-program&step=99');
+  await page.getByRole('button', { name: 'Workbench' }).first().click();
+  await page.locator('.view-tab', { hasText: 'Calls' }).waitFor();
+  await expectBarToFit(page);
 });
 
 test('on a short phone screen, the lost-majority notice does not cover the surviving store', async ({
