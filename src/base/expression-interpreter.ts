@@ -5,6 +5,7 @@
 import { assertNever } from './assert.ts';
 import { compareBytes } from './bytes.ts';
 import {
+  asNumber,
   BadArgument,
   catchProblem,
   ExpressionError,
@@ -121,8 +122,9 @@ class Evaluator {
   }
 
   #unary(node: Expression & { type: 'unary' }): Value {
-    const operand = this.value(node.operand);
-    if (node.operator === '!') return !isTrue(operand);
+    const given = this.value(node.operand);
+    if (node.operator === '!') return !isTrue(given);
+    const operand = this.#number(given);
     if (operand === null) return null;
     if (typeof operand !== 'number')
       throw new ExpressionError(node, { type: 'cannot-negate', operand: kindOf(operand) });
@@ -135,11 +137,13 @@ class Evaluator {
     if (node.operator === '||') return isTrue(left) ? left : this.value(node.right);
     if (node.operator === '??') return left ?? this.value(node.right);
     const right = this.value(node.right);
-    if (node.operator === '==') return left === right;
-    if (node.operator === '!=') return left !== right;
+    if (node.operator === '==') return this.#equals(left, right);
+    if (node.operator === '!=') return !this.#equals(left, right);
     if (left === null || right === null) return isComparison(node.operator) ? false : null;
-    if (typeof left === 'number' && typeof right === 'number')
-      return NUMERIC_OPERATORS[node.operator](left, right);
+    const a = this.#number(left);
+    const b = this.#number(right);
+    if (typeof a === 'number' && typeof b === 'number')
+      return NUMERIC_OPERATORS[node.operator](a, b);
     if (typeof left === 'string' && typeof right === 'string' && isComparison(node.operator))
       return NUMERIC_OPERATORS[node.operator](compareBytes(left, right), 0);
     if (node.operator === '+' && isText(left) && isText(right))
@@ -152,11 +156,29 @@ class Evaluator {
     });
   }
 
+  #number(value: Value): Value {
+    return typeof value === 'string' && this.#vocabulary.readsNumbers?.() ? asNumber(value) : value;
+  }
+
+  #numbers(value: Value): Value {
+    return isList(value) ? value.map((item) => this.#number(item)) : this.#number(value);
+  }
+
+  /** Two texts are equal only if they are spelled alike, so that the keys `01` and `1` stay apart. */
+  #equals(left: Value, right: Value): boolean {
+    return typeof left === typeof right
+      ? left === right
+      : this.#number(left) === this.#number(right);
+  }
+
   #call(node: Expression & { type: 'call' }): Value {
     const definition = this.#vocabulary.functions[node.name];
     if (definition === undefined)
       throw new ExpressionError(node, { type: 'unknown-function', name: node.name });
-    const args = node.args.map((argument) => this.#argument(argument));
+    const args = node.args.map((argument) => {
+      const given = this.#argument(argument);
+      return definition.takesNumbers && !isPredicate(given) ? this.#numbers(given) : given;
+    });
     for (const given of args) if (Array.isArray(given)) this.#chargeFor(node, given);
     try {
       return this.#chargeFor(node, definition.call(args));
@@ -207,7 +229,7 @@ class Evaluator {
     const plain: Value = first ?? null;
     switch (node.name) {
       case 'includes':
-        return target.includes(plain);
+        return target.some((item) => this.#equals(item, plain));
       case 'at':
         return typeof plain === 'number'
           ? (target.at(plain) ?? null)
@@ -217,7 +239,7 @@ class Evaluator {
       case 'join':
         return this.#join(node, target, typeof plain === 'string' ? plain : ',');
       case 'sort':
-        return sorted(target, (item) => item);
+        return sorted(target, (item) => this.#number(item));
       default:
         return this.#wrongArgument(node, 'predicate');
     }
@@ -268,7 +290,7 @@ class Evaluator {
       case 'find':
         return list.find(holds) ?? null;
       case 'sort':
-        return sorted(list, (item) => predicate.test(item));
+        return sorted(list, (item) => this.#number(predicate.test(item)));
       default:
         return this.#wrongArgument(node, 'value');
     }

@@ -134,6 +134,8 @@ export const isPredicate = (value: CallArgument | undefined): value is Predicate
   typeof value === 'object' && value !== null && typeof (value as PredicateArg).test === 'function';
 
 export interface VocabularyFunction {
+  /** Set if the arguments are numbers or lists of numbers, which `readsNumbers` then also applies to. */
+  readonly takesNumbers?: true;
   /** The call signature shown in messages and help, such as `region(id)`. */
   readonly usage: string;
   readonly min: number;
@@ -148,7 +150,16 @@ export interface VocabularyFunction {
 export interface Vocabulary {
   readonly names: Readonly<Record<string, () => Value>>;
   readonly functions: Readonly<Record<string, VocabularyFunction>>;
+  /** Whether a text that spells a number counts as that number. The default is false. */
+  readonly readsNumbers?: () => boolean;
 }
+
+/** A number has at most 15 digits before its point, so that it is exact. */
+const SPELLED_NUMBER = /^-?\d{1,15}(?:\.\d+)?$/;
+
+/** Returns the number that a text spells. Any other value is returned as it is. */
+export const asNumber = <Given>(value: Given): Given | number =>
+  typeof value === 'string' && SPELLED_NUMBER.test(value) ? Number(value) : value;
 
 /** Thrown when a vocabulary function rejects its arguments. The message is already in the user's language. */
 export class BadArgument extends Error {

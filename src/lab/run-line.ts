@@ -40,6 +40,7 @@ export async function runSetupLine(
   const isSample =
     command.type === 'request' &&
     command.request.type === 'put' &&
+    lab.dialect.convertsSamples &&
     !isInTransaction(lab.world, command.client);
   return lab.give(command, { mark: { role: isSample ? 'sample' : 'setup', isOpening } });
 }

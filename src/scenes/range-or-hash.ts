@@ -13,7 +13,7 @@ import {
   type ScanRange,
 } from '../projections/topics/pd/placement.ts';
 import type { Command } from '../sim/command.ts';
-import type { RawClientRequest } from '../tikv/client/request.ts';
+import type { PlainRequest } from '../tikv/client/request.ts';
 
 export interface PlacementTrial {
   readonly by: 'range' | 'hash';
@@ -81,7 +81,7 @@ async function play(
   return answer.met ? null : answer.why;
 }
 
-const request = (raw: RawClientRequest): Command => ({
+const request = (raw: PlainRequest): Command => ({
   type: 'request',
   client: 'c1',
   request: raw,

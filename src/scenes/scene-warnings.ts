@@ -2,7 +2,7 @@
 
 import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
-import { isRaw } from '../tikv/client/request.ts';
+import { isPlain } from '../tikv/client/request.ts';
 import { operation } from '../projections/topics/cluster/selectors.ts';
 import { shown } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
@@ -44,7 +44,7 @@ function rawReads(world: World): string[] {
   return Object.values(world.clients)
     .flatMap((client) => [...client.open, ...client.ended])
     .flatMap(({ client, request }) => {
-      if (!isRaw(request) || !('key' in request)) return [];
+      if (!isPlain(request) || !('key' in request)) return [];
       const { key } = request;
       // Skip sample keys, which really were raw until the `try` console command made them transactional.
       if (world.samples.converted.includes(key)) return [];

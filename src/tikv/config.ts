@@ -107,6 +107,7 @@ export const SETTINGS = {
   'schedule.enable-replace-offline-replica': flag(true, true),
   'schedule.enable-location-replacement': flag(true, true),
   'client.lease-reads': flag(false, true),
+  'client.raw-keys': flag(false, false),
   'pd.members': count([1, 3], [1, 5]),
   'pd.lease': ms([1000, 5000], [100, 3_600_000]),
   'pd.tso-update-physical-interval': ms([50, 50], [1, 10_000]),

@@ -6,4 +6,4 @@
 export const FIRST_EDITION = 1;
 
 /** The engine version used by the built-in scenes, by new clusters, and by scripts that do not specify one. */
-export const NEWEST_EDITION: number = 6;
+export const NEWEST_EDITION: number = 7;

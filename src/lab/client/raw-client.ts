@@ -2,7 +2,7 @@
 // Untranslated file: Programs get their errors in English, whatever language the page shows.
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
-import type { RawClientRequest } from '../../tikv/client/request.ts';
+import type { PlainRequest } from '../../tikv/client/request.ts';
 import { KEYS_MAX } from '../syntax/argument-limits.ts';
 import { answerOf, type Answer, type RequestResult } from './answer.ts';
 import { checkArguments } from './options.ts';
@@ -68,7 +68,7 @@ function batchWriteAnswer(
 }
 
 /** `isPart` means that the request is one of several for a single batch. */
-type SendRaw = (request: RawClientRequest, isPart?: boolean) => Promise<RequestResult>;
+type SendRaw = (request: PlainRequest, isPart?: boolean) => Promise<RequestResult>;
 
 export class RawClient {
   static {
@@ -98,7 +98,7 @@ export class RawClient {
   /** Sends a batch as one or more requests, and returns each response with its number of keys. */
   async #sendInParts<T>(
     items: readonly T[],
-    requestOf: (part: T[]) => RawClientRequest,
+    requestOf: (part: T[]) => PlainRequest,
   ): Promise<[RequestResult, number][]> {
     const parts = chunksOf(items);
     if (parts.length > 1 && !this.#sendsPartsSingly)

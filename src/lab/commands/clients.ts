@@ -71,6 +71,8 @@ const getRequest = entry(
   { key: bytes, read },
   (req) => `${req.type} ${wordOf(req.key)}${printPath(req.read)}`,
 );
+const space = v.exactOptional(v.literal('txn'));
+const printSpace = (req: { readonly space?: 'txn' }): string => (req.space ? ' --txn' : '');
 const printEnd = (req: { type: string; name: string | null }): string =>
   req.name === null ? req.type : `${req.type} ${req.name}`;
 const flag = v.exactOptional(v.literal(true));
@@ -90,12 +92,18 @@ const printRange = ({ from, to, limit }: { from: string; to: string; limit: numb
 
 const request = unionSpec<ClientRequest>(
   {
-    put: pairRequest,
-    get: getRequest,
-    delete: keyRequest,
-    scan: entry({ ...range, read, reverse: flag, keyOnly: flag }, (req) => {
+    put: entry(
+      { key: bytes, value: bytes, space },
+      (req) => `put ${wordOf(req.key)} ${wordOf(req.value)}${printSpace(req)}`,
+    ),
+    get: entry(
+      { key: bytes, read, space },
+      (req) => `get ${wordOf(req.key)}${printPath(req.read)}${printSpace(req)}`,
+    ),
+    delete: entry({ key: bytes, space }, (req) => `delete ${wordOf(req.key)}${printSpace(req)}`),
+    scan: entry({ ...range, read, reverse: flag, keyOnly: flag, space }, (req) => {
       const flags = `${req.reverse ? ' --reverse' : ''}${req.keyOnly ? ' --keys-only' : ''}`;
-      return `scan ${printRange(req)}${flags}${printPath(req.read)}`;
+      return `scan ${printRange(req)}${flags}${printPath(req.read)}${printSpace(req)}`;
     }),
     'batch-put': entry(
       {
@@ -106,8 +114,8 @@ const request = unionSpec<ClientRequest>(
     'batch-get': keysRequest,
     'batch-delete': keysRequest,
     'delete-range': entry(
-      { from: bytes, to: bytes, space: v.exactOptional(v.literal('txn')) },
-      (req) => `delete-range ${wordOf(req.from)} ${wordOf(req.to)}${req.space ? ' --txn' : ''}`,
+      { from: bytes, to: bytes, space },
+      (req) => `delete-range ${wordOf(req.from)} ${wordOf(req.to)}${printSpace(req)}`,
     ),
     cas: entry({ key: bytes, previous: v.nullable(bytes), value: bytes }, (req) => {
       const previous = req.previous === null ? '--absent' : wordOf(req.previous);
@@ -183,7 +191,7 @@ const load = v.pipe(
     kind: oneOf(LOAD_KINDS),
     rate: integer(1, RATE_MAX),
     duration: v.nullable(time),
-    space: v.exactOptional(v.literal('txn')),
+    space,
     reads: v.exactOptional(integer(0, 100)),
     keys: v.exactOptional(oneOf(TRAFFIC_KEYS)),
     path: v.exactOptional(oneOf(TRAFFIC_PATHS)),

@@ -103,6 +103,7 @@ const txn = unionSpec<TxnRequest>(
       tryOnePc: flag,
       isRetryRequest: flag,
       assertionLevel: oneOf(['Off', 'Fast', 'Strict']),
+      txnSource: v.exactOptional(count),
     }),
     commit: part({ keys, startTs, commitTs: ts }),
     rollback: part({ keys, startTs }),

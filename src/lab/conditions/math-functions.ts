@@ -13,6 +13,7 @@ export const MATH_FUNCTIONS: Readonly<Record<string, VocabularyFunction>> = {
   min: overNumbers('min', Infinity, (a, b) => Math.min(a, b)),
   round: {
     usage: 'round(x)',
+    takesNumbers: true,
     min: 1,
     max: 1,
     call: (args) => {
@@ -33,6 +34,7 @@ function overNumbers(name: string, start: number, combine: Operation): Vocabular
   const usage = `${name}(numbers)`;
   return {
     usage,
+    takesNumbers: true,
     min: 1,
     max: ARGUMENTS_MAX,
     call: (args) => {
@@ -46,6 +48,7 @@ function overNumbers(name: string, start: number, combine: Operation): Vocabular
 function overPair(usage: string, compute: Operation): VocabularyFunction {
   return {
     usage,
+    takesNumbers: true,
     min: 2,
     max: 2,
     call: (args) => {

@@ -20,6 +20,9 @@ import type { ClientRequest, ClientResult } from '../../tikv/client/request.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Operation } from '../../projections/state/clients.ts';
 import { votersFor } from '../../projections/topics/raft/vote.ts';
+import { newestValue } from '../../projections/state/mvcc.ts';
+import { shownContent } from '../../projections/topics/raft/shown-content.ts';
+import { versionsNow } from '../../projections/topics/transactions/key-lookup.ts';
 import { dataAt } from '../../projections/state/region-data.ts';
 import { entryAt } from '../../projections/state/log-window.ts';
 import {
@@ -265,11 +268,14 @@ function regionView({ world, edition = Infinity }: ConditionContext, id: number)
     voters: state.region.peers
       .filter(({ role }) => role !== 'Learner')
       .map(({ storeId }) => `s${storeId}`),
-    keys: state.data.length,
+    keys: state.data.length + (world.dialect.api === 'raw' ? 0 : txnKeyCount(world, id)),
     version: state.region.epoch.version,
     confVer: state.region.epoch.confVer,
   };
 }
+
+const txnKeyCount = (world: World, region: number): number =>
+  versionsNow(world, region).filter((versions) => newestValue(versions) !== null).length;
 
 function nodeView(world: World, id: NodeId): Value {
   const node = world.nodes[id];
@@ -332,13 +338,14 @@ function entryView(
     throw new BadArgument(t("The index of an entry must be a number: entry('s1', 'r1', 7)."));
   const entry = replica && entryAt(replica.log, index);
   if (!entry) return null;
-  const content = 'key' in entry.content ? { key: textOf(entry.content.key) } : {};
-  const value = 'value' in entry.content ? { value: textOf(entry.content.value) } : {};
+  const content = shownContent(entry.content);
+  const key = 'key' in content ? { key: textOf(content.key) } : {};
+  const value = 'value' in content ? { value: textOf(content.value) } : {};
   return {
     index,
     term: entry.term,
-    type: entry.content.type,
-    ...content,
+    type: content.type,
+    ...key,
     ...value,
     persisted: index <= replica.persistedIndex,
     committed: index <= replica.commit,
@@ -432,7 +439,7 @@ const sumOf = (pairs: readonly (readonly [Bytes, Bytes])[]): number | null =>
 function keyView(world: World, arg: CallArgument | undefined): Value {
   const key = keyArgument(arg, 'key');
   const bytes = bytesOf(key);
-  for (const region of Object.values(world.regions)) {
+  for (const region of world.dialect.api === 'txn' ? [] : Object.values(world.regions)) {
     const value = dataAt(region, bytes);
     if (value !== null)
       return { key, exists: true, value: textOf(value), region: region.region.id };

@@ -161,6 +161,9 @@ function actionOf(
   const args = new Args(words, { usage: verb.usage, names, ...line });
   const action = verb.read(args, client);
   args.end();
+  const problem =
+    action.type === 'command' && names.kindProblem?.(action.command, args.namedKind !== null);
+  if (problem) throw new LineProblem(problem, null);
   return action;
 }
 

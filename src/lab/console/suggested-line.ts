@@ -10,7 +10,7 @@ import { keySpacesOf } from '../../projections/pictures/cluster/replica-keys.ts'
 import { keysNamed } from '../../projections/topics/transactions/stages.ts';
 import { shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
-import { isRaw, isRawOnly, type ClientRequest } from '../../tikv/client/request.ts';
+import { isPlain, isRawOnly, type ClientRequest } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { clientPrefix, printRequest } from '../commands/clients.ts';
@@ -86,7 +86,7 @@ function forRequest(world: World, client: NodeId, request: ClientRequest): LineS
   if (isStaleRead(request)) return forStaleRead(world, request.keys, tryLine);
   if (request.type === 'begin' && !isInTxn && world.samples.raw.length > 0)
     return { line: tryLine, reason: t('First makes the sample keys transactional.') };
-  const space = isRaw(request) && !isInTxn ? 'raw' : 'txn';
+  const space = isPlain(request) && !isInTxn ? 'raw' : 'txn';
   if (request.type === 'scan' && space === 'raw' && !isRawOnly(request))
     return hasOnlyOtherKeys(world, space) && newKeyKind(world) === 'txn'
       ? { line: tryLine, reason: allKeysWords('txn') }

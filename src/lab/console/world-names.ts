@@ -1,5 +1,8 @@
 // Provides the nodes, Regions and other names that a console line can refer to in the current world state.
 
+import { plainKind } from '../../projections/explanations/actions/key-kinds.ts';
+import { isInTransaction } from '../../projections/explanations/actions/obstacles.ts';
+import { kindProblem } from './kind-problem.ts';
 import { pdNode } from '../../projections/topics/cluster/pd-group.ts';
 import { nextTransaction } from '../../projections/topics/cluster/selectors.ts';
 import { timestampAt } from '../../projections/state/mvcc.ts';
@@ -16,6 +19,9 @@ export function consoleNamesIn(world: World): Omit<ConsoleNames, 'value'> {
     regions: Object.keys(world.regions).map(Number),
     zones: () => new Map(zoneNames(world).map((zone) => [zone, nodesIn(world, zone)])),
     nextTransaction: () => nextTransaction(world),
+    kindOf: (key) => plainKind(world, key),
+    isInTransaction: (client) => isInTransaction(world, client),
+    kindProblem: (command, isKindNamed) => kindProblem(world, command, isKindNamed),
     timestamp: (position) => timestampAt(world.transactions, position),
   };
 }

@@ -20,10 +20,13 @@ import type { Command } from '../../sim/command.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { RECORDING_FORMAT, type Recording } from '../../sim/recording.ts';
+import { plainKind } from '../../projections/explanations/actions/key-kinds.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { openOperations } from '../../projections/topics/cluster/selectors.ts';
 import { worldOnDisks } from '../../projections/fold/world-on-disks.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
+import type { Dialect } from '../../projections/state/dialect.ts';
+import { meaningsOfEdition } from '../dialects.ts';
 import { consoleNamesIn } from '../console/world-names.ts';
 import type { Evaluation } from '../conditions/evaluation.ts';
 import type { Upstream } from '../recording/feed.ts';
@@ -41,7 +44,7 @@ import type {
   UntilAnswer,
   UntilOptions,
 } from '../verbs/answers.ts';
-import { printCommand } from '../commands/print-command.ts';
+import { printCommandFor } from '../commands/print-command.ts';
 import { refuse, writeRecording, type Read } from '../recording/recording-format.ts';
 import {
   lineRefused,
@@ -65,6 +68,8 @@ export interface LabOptions {
   readonly build: string;
   /** The engine version that a script asked for, which affects how console lines are parsed. Defaults to the newest. */
   readonly edition?: number;
+  /** What lines and conditions mean. Defaults to the edition's dialect in the library. */
+  readonly dialect?: Dialect;
   /** Extra functions for conditions. */
   readonly functions?: Vocabulary['functions'];
   /** Whether the page advances time itself and handles `run`, `stop` and `speed`. */
@@ -123,6 +128,20 @@ export class LabCore {
     this.version = { loom, build, recording: RECORDING_FORMAT };
     this.#options = options;
     this.#parts = parts;
+    this.dialect = options.dialect ?? meaningsOfEdition(edition).dialect;
+  }
+
+  get dialect(): Dialect {
+    return this.world.dialect;
+  }
+
+  set dialect(dialect: Dialect) {
+    Object.assign(this.world, { dialect });
+  }
+
+  /** Replaces the state, and keeps the dialect, which belongs to the lab. */
+  #replaceWorld(world: World): void {
+    Object.assign(this.world, world, { dialect: this.dialect });
   }
 
   get #vocabulary(): Vocabulary {
@@ -136,6 +155,7 @@ export class LabCore {
     this.#cachedVocabulary = {
       names: Object.assign(this.#variables, builtIn.names),
       functions: Object.assign(builtIn.functions, this.#options.functions),
+      readsNumbers: () => world.dialect.readsNumbers,
     };
     return this.#cachedVocabulary;
   }
@@ -152,14 +172,14 @@ export class LabCore {
   /** Discards all records and cancels pending waits, so that another history can be loaded. */
   reset(): void {
     this.cancel();
-    Object.assign(this.world, newWorld());
+    this.#replaceWorld(newWorld());
     this.journal.clear();
     this.#validator = new CommandValidator();
   }
 
   /** Initializes the state from existing disk contents. Call this before the first record. */
   begin(disks: NonNullable<Recording['base']>): void {
-    Object.assign(this.world, worldOnDisks(disks));
+    this.#replaceWorld(worldOnDisks(disks));
   }
 
   /** Returns the state derived from the journal, in a form that `structuredClone` accepts. */
@@ -169,7 +189,7 @@ export class LabCore {
 
   /** Restores a clone of the state from `save`. Call this before the first record. */
   load({ world, journal }: ReturnType<LabCore['save']>): void {
-    Object.assign(this.world, world);
+    this.#replaceWorld(world);
     this.journal.load(journal);
   }
 
@@ -295,6 +315,8 @@ export class LabCore {
     if (refusal !== null) return lineRefused(refusal, this.now());
     // Engine version 1 accepts a command that exceeds a limit, with a warning. Later versions have rejected it by now.
     const overLimit = this.edition === FIRST_EDITION ? this.#limitProblem(command) : null;
+    // Print the line first, because the command may change the kind of key that a plain line means.
+    const line = printCommandFor(command, (key) => plainKind(this.world, key));
     const { refused: earlierPdRefusal } = this.world.pd;
     const recordsBefore = this.journal.total;
     const issued = await this.conductor.give(command, { mark });
@@ -312,7 +334,6 @@ export class LabCore {
       .since(recordsBefore)
       .find(({ event }) => event.type === 'command/given' && event.command.type === command.type);
     const record = must(commandRecord, 'the record of a command').n;
-    const line = printCommand(command);
     const warning = overLimit !== null && {
       warning: paragraph([
         t('Edition 1 accepts this line.'),

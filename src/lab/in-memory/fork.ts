@@ -19,7 +19,7 @@ export async function forkPoint(original: ClusterLab, disks: MemoryHosts): Promi
   const saved = await original.conductor.save();
   const images = disks.images();
   return async (onRecords, onDisks) => {
-    const lab = new ClusterLab(original.version);
+    const lab = new ClusterLab({ ...original.version, dialect: original.dialect });
     lab.load(original.save());
     // Mark both states as copy-on-write, because they now share structure.
     keepWorld(lab.world);

@@ -1,5 +1,6 @@
 // Starts an in-memory cluster for programs. It has no page or disk, and time advances only while the program waits.
 
+import type { Dialect } from '../../projections/state/dialect.ts';
 import { withPds, type ClusterConfig } from '../../sim/cluster-config.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
@@ -12,6 +13,8 @@ export interface InMemory {
   readonly seed?: number;
   /** The engine version. Null or undefined means the newest. */
   readonly edition?: number | null;
+  /** What lines and conditions mean. Defaults to the edition's dialect in the library. */
+  readonly dialect?: Dialect | undefined;
   readonly cluster?: Partial<ClusterConfig> & { readonly pds?: number };
   /** Called with every record after the lab has processed it. After a history switch, the records restart from the first. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
@@ -27,6 +30,7 @@ export async function startInMemory(options: InMemory = {}): Promise<ClusterLab>
   const edition = options.edition ?? NEWEST_EDITION;
   const { pds, settings = {}, ...rest } = cluster ?? {};
   const lab = new ClusterLab({ loom: 'memory', build: '', edition, ...options.lab });
+  if (options.dialect !== undefined) lab.dialect = options.dialect;
   const take = (records: readonly JournalRecord[]): void => {
     lab.take(records);
     onRecords?.(records);

@@ -48,7 +48,11 @@ export function historiesInMemory(
     },
   });
   const copyOfLab = () =>
-    replayedLab(lab.conductor.recording(), { ...lab.version, edition: lab.edition });
+    replayedLab(lab.conductor.recording(), {
+      ...lab.version,
+      edition: lab.edition,
+      dialect: lab.dialect,
+    });
   return Object.assign(histories, { copyOfLab });
 }
 

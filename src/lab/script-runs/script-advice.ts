@@ -6,7 +6,7 @@ import { paragraph, t } from '../../language/translate.ts';
 import type { Operation } from '../../projections/state/clients.ts';
 import { listed } from '../../projections/state/format.ts';
 import { operation } from '../../projections/topics/cluster/selectors.ts';
-import { isRaw } from '../../tikv/client/request.ts';
+import { isPlain } from '../../tikv/client/request.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { readLine } from '../console/console.ts';
 import { startInMemory } from '../in-memory/in-memory.ts';
@@ -101,7 +101,7 @@ function mayRace(lab: ClusterLab, lines: readonly RanLine[]): boolean {
   const first = operations.findIndex((each) => each !== null);
   const racing = first < 0 ? [] : operations.slice(first);
   const isOneSession = racing.every(
-    (each) => each !== null && each.client === racing[0]?.client && !isRaw(each.request),
+    (each) => each !== null && each.client === racing[0]?.client && !isPlain(each.request),
   );
   return (
     racing.length > 1 && !isOneSession && !racing.every((each) => each?.request.type === 'put')

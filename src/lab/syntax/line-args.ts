@@ -6,6 +6,8 @@ import { bytesOf, type Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { series, suggestion } from '../../projections/state/format.ts';
 import { parseNodeId, type Micros, type NodeId, type NodeKind } from '../../tikv/ids.ts';
+import type { Command } from '../../sim/command.ts';
+import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { ARGUMENT_NAMES, EXPECTED, type ArgumentName, type CheckedArg } from './argument-words.ts';
 import { LineProblem, type Token } from './line-tokens.ts';
 import { KEYS_MAX, TXN_NAME } from './argument-limits.ts';
@@ -26,6 +28,12 @@ export interface ConsoleNames {
   /** The PD member that the name `pd` refers to. Defaults to the first. */
   readonly pd?: NodeId;
   readonly regions: readonly number[];
+  /** Returns the kind that a line without `--raw` or `--txn` gives this key, or a range if it is null. The default is raw. */
+  kindOf?(key: Bytes | null): KeySpace;
+  /** Whether the client's next request becomes part of a transaction. */
+  isInTransaction?(client: NodeId): boolean;
+  /** Returns why the command cannot work with the kinds of keys that exist, or null if it can. */
+  kindProblem?(command: Command, isKindNamed: boolean): string | null;
   zones?(): ReadonlyMap<string, readonly NodeId[]>;
   /** Evaluates an expression in braces that is used as a name: `kill {leader('r1')}`. */
   value?(expression: string): NameMeant;
@@ -49,10 +57,13 @@ export class Args {
   readonly isFirstEdition: boolean;
   readonly #expectedSlots: ArgSlot[] | null;
   #next = 0;
+  #followsKeys = true;
   /** The Region that a bare `leader` refers to: the command's Region, or else the first. */
   #region: number | null = null;
   /** The last Region named in the line, including by `leader of r2`. The default is the first. */
   regionSoFar = 1;
+  /** The kind of key that the line names, as with `--raw` or `--txn`. */
+  namedKind: KeySpace | null = null;
 
   /** Passing `wants` turns on completion mode, which fills that array with the arguments that may come next. */
   constructor(
@@ -267,11 +278,31 @@ export class Args {
     return this.take(what, { type: 'key' });
   }
 
-  /** Consumes a key and an optional `--txn` flag. Engine version 1 always took the first word as the key, even `--txn`. */
-  keyInSpace(what: ArgumentName = 'key'): { readonly token: Token; readonly isTxn: boolean } {
+  /** Consumes a key and its kind. Edition 1 always took the first word as the key, even `--txn`. */
+  keyInSpace(what: ArgumentName = 'key'): { readonly token: Token; readonly space: KeySpace } {
     const first = this.isFirstEdition ? this.key(what) : null;
+    this.readKind();
+    const token = first ?? this.key(what);
+    return { token, space: this.kindOf(token.bytes) };
+  }
+
+  /** Removes `--raw` or `--txn` from the remaining words, and keeps it in `namedKind`. */
+  readKind(): void {
+    const isRaw = !this.isFirstEdition && this.flag('raw');
     const isTxn = this.flag('txn');
-    return { token: first ?? this.key(what), isTxn };
+    if (isRaw && isTxn) throw new LineProblem(t('Use either --raw or --txn, not both.'), null);
+    if (isRaw || isTxn) this.namedKind = isRaw ? 'raw' : 'txn';
+  }
+
+  /** Returns the kind that the line means for this key, or for a range if it is null. */
+  kindOf(key: Bytes | null): KeySpace {
+    return this.namedKind ?? (this.#followsKeys ? this.names.kindOf?.(key) : null) ?? 'raw';
+  }
+
+  /** Makes the rest of the line ignore the kinds of the cluster's keys. */
+  withoutKinds(): this {
+    this.#followsKeys = false;
+    return this;
   }
 
   /** Consumes an optional key, but rejects a word such as `--reverse`, which was almost certainly meant as an option. */

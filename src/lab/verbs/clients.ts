@@ -2,7 +2,15 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import type { ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
+import { shown } from '../../projections/state/format.ts';
+import { keysNamed } from '../../projections/topics/transactions/stages.ts';
+import {
+  isRawOnly,
+  type BasicRequest,
+  type ClientRequest,
+  type ReadPath,
+  type TxnMode,
+} from '../../tikv/client/request.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
@@ -19,6 +27,61 @@ const requestParser =
   (args, client) =>
     toAction({ type: 'request', client, request: request(args) });
 
+/**
+ * Builds the parser of put, get, delete or scan, which act on a key as the kind that it is. In an open transaction,
+ * they are its statements.
+ */
+const basicParser =
+  (parse: (args: Args) => BasicRequest): Verb['read'] =>
+  (args, client) => {
+    if (!args.isFirstEdition) args.readKind();
+    const request = parse(args);
+    const isStatement = args.names.isInTransaction?.(client) === true && !isRawOnly(request);
+    if (isStatement && args.namedKind === 'raw')
+      throw new LineProblem(
+        t('{client} is in a transaction, which has no raw keys. Commit or roll back first.', {
+          client,
+        }),
+        null,
+      );
+    const isTxn = args.kindOf('key' in request ? request.key : null) === 'txn';
+    if (!isTxn) return toAction({ type: 'request', client, request });
+    if (isRawOnly(request))
+      throw needsRawKeys(
+        request.type === 'scan' && request.reverse ? 'scan --reverse' : 'scan --keys-only',
+      );
+    return toAction({ type: 'request', client, request: { ...request, space: 'txn' } });
+  };
+
+/** Builds the parser of a request that exists only for raw keys. */
+const rawParser =
+  (parse: (args: Args) => ClientRequest): Verb['read'] =>
+  (args, client) => {
+    if (!args.isFirstEdition) args.readKind();
+    const request = parse(args);
+    const keys = keysNamed(request);
+    const txnKey = keys.find((each) => args.kindOf(each) === 'txn');
+    if (txnKey === undefined) return toAction({ type: 'request', client, request });
+    if (request.type !== 'batch-get') throw needsRawKeys(request.type, txnKey);
+    return toAction({ type: 'request', client, request: { type: 'read', keys, at: null } });
+  };
+
+const needsRawKeys = (line: string, txnKey?: Bytes): LineProblem =>
+  new LineProblem(
+    paragraph([
+      txnKey === undefined
+        ? t('`{line}` works only on raw keys, and the keys here are transactional.', { line })
+        : t('`{line}` works only on raw keys, and {name} is transactional here.', {
+            line,
+            name: shown(txnKey),
+          }),
+      txnKey === undefined
+        ? t('Use a plain scan.')
+        : t('Use a transaction: begin, then get, put or delete, then commit.'),
+    ]),
+    null,
+  );
+
 function pathOf(args: Args): { readonly read?: ReadPath } {
   // Engine version 1 had no read paths in transactions, so it parses `--path` and `--store` as keys.
   const read = args.isFirstEdition ? null : readPath(args);
@@ -31,22 +94,22 @@ const PATH_USAGE = '[--path lease|read-index|replica] [--store STORE]';
 export const DATA_VERBS: readonly Verb[] = [
   {
     aliases: ['set'],
-    usage: 'put KEY VALUE',
+    usage: 'put KEY VALUE [--raw|--txn]',
     what: () =>
       t(
-        'Writes a key and its value. It takes no lock, so in a pessimistic transaction, lock the key first.',
+        'Writes a key and its value. It takes no lock, so in a pessimistic transaction, lock the key first. Like get, delete, scan and split, it treats a key as the kind that it is, unless --raw or --txn names one.',
       ),
     example: 'put ann 43',
-    read: requestParser((args) => ({ type: 'put', key: key(args), value: args.bytes('value') })),
+    read: basicParser((args) => ({ type: 'put', key: key(args), value: args.bytes('value') })),
   },
   {
-    usage: 'get KEY [--path lease|read-index|replica] [--store STORE]',
+    usage: 'get KEY [--path lease|read-index|replica] [--store STORE] [--raw|--txn]',
     what: () =>
       t(
         'Reads a key. The leader first makes sure that it is still the leader, by asking a majority or by its lease. A lease read can be stale if a clock jumps, or if an abandoned leadership transfer takes effect late.',
       ),
     example: 'get ann',
-    read: requestParser((args) => {
+    read: basicParser((args) => {
       const read = readPath(args);
       const wanted = key(args);
       args.refuseOptions(['stale', 'max-stale'], t('For a stale read, use: read ann --stale 3s'));
@@ -55,21 +118,21 @@ export const DATA_VERBS: readonly Verb[] = [
   },
   {
     aliases: ['del'],
-    usage: 'delete KEY',
+    usage: 'delete KEY [--raw|--txn]',
     what: () => t('Deletes a key and its value.'),
     example: 'delete ann',
-    read: requestParser((args) => ({ type: 'delete', key: key(args) })),
+    read: basicParser((args) => ({ type: 'delete', key: key(args) })),
   },
   {
     usage:
-      'scan FROM [TO] [limit N] [--reverse] [--keys-only] [--path lease|read-index|replica] [--store STORE]',
+      'scan FROM [TO] [limit N] [--reverse] [--keys-only] [--path lease|read-index|replica] [--store STORE] [--raw|--txn]',
     what: () =>
       t(
         "Reads keys and values from one key up to another, which is not included. '''' is the first key; without a limit it returns at most {limit} pairs. --reverse reads the same range from its end. Both flags are for raw keys only.",
         { limit: SCAN_LIMIT },
       ),
     example: 'scan a z limit 10',
-    read: requestParser((args) => {
+    read: basicParser((args) => {
       const read = readPath(args);
       // Engine version 1 parses `--reverse` and `--keys-only` as keys.
       const has = (flag: string): boolean => !args.isFirstEdition && args.flag(flag);
@@ -79,35 +142,39 @@ export const DATA_VERBS: readonly Verb[] = [
     }),
   },
   {
-    usage: 'batch-put KEY VALUE [KEY VALUE]…',
+    usage: 'batch-put KEY VALUE [KEY VALUE]… [--raw]',
     what: () =>
       t(
         'Writes several raw keys. The keys of one Region are written in one log entry, but the whole batch is not atomic.',
       ),
     example: 'batch-put ann 43 bob 7',
-    read: requestParser((args) => ({ type: 'batch-put', pairs: pairsOf(args) })),
+    read: rawParser((args) => ({ type: 'batch-put', pairs: pairsOf(args) })),
   },
   {
-    usage: 'batch-get KEY…',
-    what: () => t('Reads several raw keys, with one request per Region.'),
-    example: 'batch-get ann bob',
-    read: requestParser((args) => ({ type: 'batch-get', keys: args.keys() })),
-  },
-  {
-    usage: 'batch-delete KEY…',
-    what: () => t('Deletes several raw keys, with one request per Region.'),
-    example: 'batch-delete ann bob',
-    read: requestParser((args) => ({ type: 'batch-delete', keys: args.keys() })),
-  },
-  {
-    usage: 'delete-range FROM TO [--txn]',
+    usage: 'batch-get KEY… [--raw|--txn]',
     what: () =>
       t(
-        "Deletes the raw keys from one key up to another, which is not included. '''' is the first key, or no end. With --txn it deletes transactional keys, with all their versions and locks, even if a transaction still reads them.",
+        'Reads several keys, with one request per Region. For transactional keys, it is the same as read.',
+      ),
+    example: 'batch-get ann bob',
+    read: rawParser((args) => ({ type: 'batch-get', keys: args.keys() })),
+  },
+  {
+    usage: 'batch-delete KEY… [--raw]',
+    what: () => t('Deletes several raw keys, with one request per Region.'),
+    example: 'batch-delete ann bob',
+    read: rawParser((args) => ({ type: 'batch-delete', keys: args.keys() })),
+  },
+  {
+    usage: 'delete-range FROM TO [--raw|--txn]',
+    what: () =>
+      t(
+        "Deletes the keys from one key up to another, which is not included. '''' is the first key, or no end. Transactional keys go with all their versions and locks, even if a transaction still reads them.",
       ),
     example: 'delete-range a m',
     read: requestParser((args) => {
-      const space = args.flag('txn') && { space: 'txn' as const };
+      args.readKind();
+      const space = args.kindOf(null) === 'txn' && { space: 'txn' as const };
       const from = args.key('first-key').bytes;
       const place = args.place();
       const to = args.key('end-key').bytes;
@@ -117,13 +184,13 @@ export const DATA_VERBS: readonly Verb[] = [
     }),
   },
   {
-    usage: 'cas KEY OLD|--absent NEW',
+    usage: 'cas KEY OLD|--absent NEW [--raw]',
     what: () =>
       t(
-        'Compare and swap: writes the new value only if the key has the old one, or with --absent only if it does not exist.',
+        'Compare and swap on a raw key: writes the new value only if the key has the old one, or with --absent only if it does not exist.',
       ),
     example: 'cas ann --absent 43',
-    read: requestParser((args) => {
+    read: rawParser((args) => {
       const absent = args.flag('absent');
       const name = key(args);
       const previous = absent ? null : args.bytes('old-value');

@@ -25,10 +25,10 @@ const KINDS = [...LOAD_KINDS, 'bank', 'stop'] as const;
 export const LOAD_VERBS: readonly Verb[] = [
   {
     usage:
-      'load uniform|hot|append [RATE/s] [for DURATION] | load names [RATE/s] [for DURATION] [--txn] [--round N] [--except NAMES] | load traffic [RATE/s] [for DURATION] [--reads PERCENT] [--keys all|growing|one] [--path leader|any] | load stop',
+      'load uniform|hot|append [RATE/s] [for DURATION] | load names [RATE/s] [for DURATION] [--raw|--txn] [--round N] [--except NAMES] | load traffic [RATE/s] [for DURATION] [--reads PERCENT] [--keys all|growing|one] [--path leader|any] | load stop',
     what: () =>
       t(
-        'Starts a background load: uniform writes all keys equally often, hot mostly a few, append always a new last key. names writes 100 people’s names in order, and then starts round 2 with abe2. With --txn, it commits once a second. traffic writes those names at random, unless its options choose reads or other keys. With --path any, its reads take turns among all replicas.',
+        'Starts a background load: uniform writes all keys equally often, hot mostly a few, append always a new last key. names writes 100 people’s names in order, and then starts round 2 with abe2. With transactional keys, it commits once a second. The other loads write raw keys. traffic writes those names at random, unless its options choose reads or other keys. With --path any, its reads take turns among all replicas.',
       ),
     example: 'load uniform 10/s for 5s',
     read: readLoad,
@@ -78,7 +78,7 @@ function readLoad(args: Args, client: NodeId): LineAction {
 }
 
 function nameOptions(args: Args): NameOptions {
-  const isTxn = args.flag('txn');
+  args.readKind();
   const round = args.option('round');
   const except = args.option('except');
   if (round && !(/^[1-9]\d*$/.test(round.text) && Number(round.text) <= ROUND_MAX))
@@ -93,7 +93,7 @@ function nameOptions(args: Args): NameOptions {
       except,
     );
   return {
-    ...(isTxn && { space: 'txn' }),
+    ...(args.kindOf(null) === 'txn' && { space: 'txn' }),
     ...(round && { round: Number(round.text) }),
     ...(except && { except: names }),
   };

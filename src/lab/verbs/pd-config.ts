@@ -93,21 +93,23 @@ function nameOf(args: Args, invalid: (word: string) => string): string {
 }
 
 function keyRange(args: Args): Pick<SetRules, 'from' | 'to' | 'space'> {
-  const space = args.flag('txn') ? 'txn' : 'raw';
+  args.readKind();
   const key = (name: string): Bytes | null => args.option(name, { type: 'key' })?.bytes ?? null;
   const place = args.place();
   const from = key('from');
   const to = key('to');
   if (from !== null && to !== null && from >= to)
     throw new LineProblem(t('--from must name a key before the one of --to.'), place);
-  if (space === 'txn' && from === null && to === null)
+  const isWhole = from === null && to === null;
+  if (args.namedKind !== null && isWhole)
     args.refuseMisleading(
       t(
-        '--txn applies to the keys of --from and --to. Add one of them, or leave out --txn to cover all keys.',
+        '--{kind} applies to the keys of --from and --to. Add one of them, or leave out --{kind} to cover all keys.',
+        { kind: args.namedKind },
       ),
       place,
     );
-  return { from, to, space };
+  return { from, to, space: isWhole ? (args.namedKind ?? 'raw') : args.kindOf(null) };
 }
 
 const ROLE = /^(voter|leader|follower|learner)=([1-9])$/i;

@@ -80,7 +80,7 @@ function targets(args: Args): RegionTarget[] {
 }
 
 function splitRegion(args: Args, region: RegionId): LineAction {
-  const space = args.flag('txn') ? 'txn' : 'raw';
+  args.readKind();
   const keys: Bytes[] = [];
   for (let key = args.option('keys', { type: 'key' }); key; key = args.option('keys'))
     keys.push(key.bytes);
@@ -100,9 +100,9 @@ function splitRegion(args: Args, region: RegionId): LineAction {
       }),
       token,
     );
-  if (space === 'txn' && keys.length === 0)
+  if (args.namedKind !== null && keys.length === 0)
     args.refuseMisleading(
-      t('--txn applies to keys. Leave it out, or add one: --keys m'),
+      t('--{kind} applies to keys. Leave it out, or add one: --keys m', { kind: args.namedKind }),
       args.place(),
     );
   return pdAction({
@@ -110,7 +110,7 @@ function splitRegion(args: Args, region: RegionId): LineAction {
     region,
     policy: keys.length > 0 ? 'usekey' : policy,
     keys,
-    space,
+    space: keys[0] === undefined ? (args.namedKind ?? 'raw') : args.kindOf(keys[0]),
   });
 }
 

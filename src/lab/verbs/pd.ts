@@ -5,10 +5,8 @@ import { paragraph, t } from '../../language/translate.ts';
 import { SETTINGS } from '../../tikv/config.ts';
 import { parseNodeId, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
-import type { Bytes } from '../../base/bytes.ts';
 import { printable } from '../../base/printable.ts';
-import { encodeKey } from '../../tikv/mvcc/key.ts';
-import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { noSuchRegion, type Args } from '../syntax/line-args.ts';
 import { wordOf } from '../../projections/topics/wording/console-word.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
@@ -45,7 +43,7 @@ export const PD_VERBS: readonly Verb[] = [
   {
     aliases: ['regions'],
     usage:
-      'region [REGION] | region key KEY [--txn] | region keys KEY [TO] [LIMIT] [--txn] | region topwrite|topread|topsize|topkeys|topconfver|topversion [LIMIT] | region check WHAT | region sibling REGION | region store STORE',
+      'region [REGION] | region key KEY [--raw|--txn] | region keys KEY [TO] [LIMIT] [--raw|--txn] | region topwrite|topread|topsize|topkeys|topconfver|topversion [LIMIT] | region check WHAT | region sibling REGION | region store STORE',
     isFree: true,
     what: () =>
       t(
@@ -87,7 +85,7 @@ export const PD_VERBS: readonly Verb[] = [
   },
   {
     aliases: ['split-region'],
-    usage: 'split REGION | split KEY [--txn]',
+    usage: 'split REGION | split KEY [--raw|--txn]',
     what: () => t('Asks PD to split a Region in the middle, or at a key.'),
     example: 'split m',
     read: split,
@@ -156,11 +154,9 @@ const REGIONS_MAX = 10_000;
 const limit = (args: Args, fallback: number): number =>
   args.done ? fallback : args.count('limit', REGIONS_MAX);
 
-const encoded = (key: Bytes, isTxn: boolean): Bytes => (isTxn ? encodeKey : encodeRawKey)(key);
-
 function regionByKey(args: Args): LineAction {
-  const { token, isTxn } = args.keyInSpace();
-  const key = encoded(token.bytes, isTxn);
+  const { token, space } = args.keyInSpace();
+  const key = boundOf(space, token.bytes);
   return pdQuery((world, reports) => {
     const [id] = regionsBetween(key, `${key}\0`, 1)(world);
     if (id === undefined)
@@ -170,10 +166,11 @@ function regionByKey(args: Args): LineAction {
 }
 
 function readKeyRange(args: Args): RegionSelector {
-  const isTxn = args.flag('txn');
-  const from = encoded(args.key().bytes, isTxn);
+  args.readKind();
+  const space = args.kindOf(null);
+  const from = boundOf(space, args.key().bytes);
   const isLimit = /^\d+$/.test(args.peek() ?? '');
-  const to = args.done || isLimit ? '' : encoded(args.optionalKey('another-key').bytes, isTxn);
+  const to = args.done || isLimit ? '' : boundOf(space, args.optionalKey('another-key').bytes);
   return regionsBetween(from, to, limit(args, 16));
 }
 
@@ -293,19 +290,18 @@ function join(args: Args): LineAction {
 }
 
 function split(args: Args): LineAction {
-  const { token, isTxn } = args.keyInSpace('region-or-key');
-  const space = isTxn ? 'txn' : 'raw';
+  const { token, space } = args.keyInSpace('region-or-key');
   const number = token.type === 'word' ? /^r?([1-9]\d*)$/i.exec(token.text)?.[1] : undefined;
   const region: RegionId | null = number === undefined ? null : Number(number);
   if (region === null) {
     if (token.bytes === '') throw new LineProblem(t('A key has at least one byte.'), token);
     return pdAction({ type: 'split-region', region, policy: 'usekey', keys: [token.bytes], space });
   }
-  if (isTxn)
+  if (args.namedKind !== null)
     args.refuseMisleading(
       t(
-        '--txn applies to a key, and `{word}` names a Region. Leave out --txn, or put the key in quotes.',
-        { word: token.text },
+        '--{kind} applies to a key, and `{word}` names a Region. Leave out --{kind}, or put the key in quotes.',
+        { kind: args.namedKind, word: token.text },
       ),
       token,
     );

@@ -198,14 +198,18 @@ function joint(args: Args): LineAction {
 function split(args: Args): LineAction {
   const region = optionalRegion(args);
   const space = args.option('space', { type: 'words', words: ['raw', 'txn'] });
-  const named = space?.text ?? 'raw';
-  if (named !== 'raw' && named !== 'txn')
+  const named = space?.text ?? null;
+  if (named !== null && named !== 'raw' && named !== 'txn')
     throw new LineProblem(
       t('The key space must be raw or txn, not {word}.', { word: named }),
       space ?? args.place(),
     );
+  args.namedKind = named;
   const keys: Bytes[] = [];
-  while (!args.done && !args.isWord('at')) keys.push(boundOf(named, args.optionalKey().bytes));
+  while (!args.done && !args.isWord('at')) {
+    const key = args.optionalKey().bytes;
+    keys.push(boundOf(args.kindOf(key), key));
+  }
   if (named === 'txn' && keys.length === 0)
     args.refuseMisleading(t('--space applies to keys. Leave it out, or name a key.'), space);
   const policy = keys.length === 0 ? 'approximate' : 'usekey';

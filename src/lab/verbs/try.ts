@@ -27,7 +27,8 @@ const isRequestVerb = (word: string): word is RequestVerb =>
 
 function readRequest(word: RequestVerb, args: Args, client: NodeId): TryRequest {
   const verb = [...DATA_VERBS, ...TXN_VERBS].find(({ usage }) => usage.startsWith(`${word} `));
-  const action = verb?.read(args, client);
+  // The offer chooses the kind of key, so the request is read as if every key were raw.
+  const action = verb?.read(args.withoutKinds(), client);
   // Reject a keyless `read at 12`, which parses as a query rather than a client request.
   if (action?.type !== 'command' || action.command.type !== 'request')
     throw new LineProblem(t('Name a key to read: try read ann --stale 3s'), args.place());

@@ -10,7 +10,7 @@ import type { RebaseOptions } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
-import { isRaw, type ClientOutcome, type ClientRequest } from '../../tikv/client/request.ts';
+import { isPlain, type ClientOutcome, type ClientRequest } from '../../tikv/client/request.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 
 interface Operation {
@@ -144,7 +144,7 @@ export class ConversionTrial {
 }
 
 const spaceOf = (request: ClientRequest): KeySpace =>
-  isRaw(request) && !('space' in request) ? 'raw' : 'txn';
+  isPlain(request) && !('space' in request) ? 'raw' : 'txn';
 
 function writesTo(request: ClientRequest, key: Bytes): boolean {
   if (request.type === 'move') return request.from === key || request.to === key;

@@ -5,7 +5,7 @@
 import type { EventOfType } from '../../sim/record.ts';
 import type { CpuEvent } from '../../tikv/cpu/event.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
-import { isRaw } from '../../tikv/client/request.ts';
+import { isPlain } from '../../tikv/client/request.ts';
 import { limitOf, trafficOptions } from '../../tikv/client/traffic.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { CallProgress, ClientState } from '../state/clients.ts';
@@ -21,7 +21,7 @@ function advance(world: World, node: NodeId, call: number, progress: CallProgres
   const open = world.clients[node]?.open ?? [];
   const index = open.findLastIndex(({ calls }) => calls.at(-1) === call);
   const found = open[index];
-  if (found === undefined || !isLoadOp(found.op) || !isRaw(found.request)) return;
+  if (found === undefined || !isLoadOp(found.op) || !isPlain(found.request)) return;
   const client = ownClient(world, node);
   const operation = client && ownEntry(world, own(world, client, 'open'), index);
   if (operation !== undefined) operation.progress = progress;
@@ -60,7 +60,7 @@ export function sampleWaits(world: World, until: Micros): void {
 function sampleClient(world: World, { open, load }: ClientState, at: Micros): void {
   const inFlight = new Map<RegionId, number>();
   for (const operation of open) {
-    if (!isLoadOp(operation.op) || !isRaw(operation.request)) continue;
+    if (!isLoadOp(operation.op) || !isPlain(operation.request)) continue;
     const region = operation.region ?? 0;
     inFlight.set(region, (inFlight.get(region) ?? 0) + 1);
     const waits = own(world, ownSamples(world, region), 'waits');

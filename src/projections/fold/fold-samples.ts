@@ -1,8 +1,9 @@
-// Tracks the sample keys that Loom puts in a new cluster, and their conversion from raw to transactional keys.
+// Tracks the sample keys that Loom puts in a new cluster, and their conversion from raw to transactional keys, and the kinds
+// of keys that clients write.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { isSetup, type Mark } from '../../sim/mark.ts';
-import type { ClientRequest } from '../../tikv/client/request.ts';
+import { keysCreatedBy, spaceOfRequest, type ClientRequest } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { own } from '../state/copy-on-write.ts';
 import { SETUP_OPS_KEPT } from '../state/samples.ts';
@@ -40,6 +41,10 @@ export function foldRawDuplicates(world: World, request: ClientRequest): void {
 }
 
 const writesRaw = (request: ClientRequest, key: Bytes): boolean =>
-  request.type === 'batch-put'
-    ? request.pairs.some(([each]) => each === key)
-    : (request.type === 'put' || request.type === 'cas') && request.key === key;
+  spaceOfRequest(request) === 'raw' && keysCreatedBy(request).includes(key);
+
+export function foldKindWritten(world: World, request: ClientRequest): void {
+  const space = spaceOfRequest(request);
+  if (!world.kindsWritten[space] && keysCreatedBy(request).length > 0)
+    own(world, world, 'kindsWritten')[space] = true;
+}

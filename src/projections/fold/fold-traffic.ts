@@ -3,7 +3,7 @@
 import { countWhile, quantile } from '../../base/sorted.ts';
 import type { EventOfType } from '../../sim/record.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
-import { isRaw } from '../../tikv/client/request.ts';
+import { isPlain } from '../../tikv/client/request.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { CpuEvent } from '../../tikv/cpu/event.ts';
 import { countWrites } from '../../tikv/raftstore/entry-writes.ts';
@@ -154,7 +154,7 @@ export function countCopies(
 }
 
 export function countStart(world: World, { op, request }: EventOfType<'client/op-started'>): void {
-  if (isLoadOp(op) && isRaw(request)) ownCounts(world).started += 1;
+  if (isLoadOp(op) && isPlain(request)) ownCounts(world).started += 1;
 }
 
 export function countRetry(world: World, { op, error }: EventOfType<'client/backed-off'>): void {
@@ -169,7 +169,7 @@ export function countOperation(
   { op, request, outcome }: EventOfType<'client/op-ended'>,
 ): void {
   const ended = world.clients[client]?.ended.at(-1);
-  if (!isLoadOp(op) || !isRaw(request) || ended?.op !== op) return;
+  if (!isLoadOp(op) || !isPlain(request) || ended?.op !== op) return;
   const counts = ownCounts(world);
   if (outcome.status !== 'ok') {
     const { why } = outcome;

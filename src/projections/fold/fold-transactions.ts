@@ -4,7 +4,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
 import type { EventOfType } from '../../sim/record.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
-import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
+import { isPlain, type ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { RegionTxnEvent, TxnKvRequest, TxnKvResponse } from '../../tikv/txn/message.ts';
 import { conflictKind } from '../topics/transactions/conflict-kind.ts';
@@ -63,7 +63,7 @@ export function foldTransactions(world: World, at: Micros, node: NodeId, event: 
 const isStatement = (request: ClientRequest): boolean =>
   request.type === 'read'
     ? request.at === null && request.read?.type !== 'stale'
-    : !isRaw(request) && !['gc', 'begin', 'move'].includes(request.type);
+    : !isPlain(request) && !['gc', 'begin', 'move'].includes(request.type);
 
 /** Links a transaction to its next statement. A client runs statements in order, so that is the oldest open one. */
 function startNextStatement(world: World, client: NodeId, request: ClientRequest): void {

@@ -5,7 +5,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
 import { isUnseen, type Mark } from '../../sim/mark.ts';
 import type { EventOfType, LoomEvent } from '../../sim/record.ts';
-import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
+import { isPlain, type ClientRequest } from '../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { TxnKvResponse } from '../../tikv/txn/message.ts';
 import { own } from '../state/copy-on-write.ts';
@@ -70,7 +70,7 @@ function logOnce(world: World, node: NodeId, event: LoggedEvent): void {
 }
 
 const isTransactional = (request: ClientRequest): boolean =>
-  !isRaw(request) && !isStaleRead(request) && request.type !== 'gc';
+  !isPlain(request) && !isStaleRead(request) && request.type !== 'gc';
 
 function logOperation(world: World, node: NodeId, event: EventOfType<`client/op-${string}`>): void {
   if (isTransactional(event.request)) log(world, node, event);

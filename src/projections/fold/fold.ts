@@ -20,7 +20,7 @@ import {
   foldTimestamps,
   foldVersions,
 } from './fold-mvcc.ts';
-import { foldConverted, foldMarked, foldRawDuplicates } from './fold-samples.ts';
+import { foldConverted, foldKindWritten, foldMarked, foldRawDuplicates } from './fold-samples.ts';
 import { foldAbandoned, foldTransactions, foldTxnKeys } from './fold-transactions.ts';
 import {
   noteClient,
@@ -354,6 +354,7 @@ const FOLDS: {
     foldClient(world, at, node, event);
     foldTransactions(world, at, node, event);
     foldRawDuplicates(world, event.request);
+    foldKindWritten(world, event.request);
     countStart(world, event);
   },
   'client/stale-ts-chosen': foldClient,

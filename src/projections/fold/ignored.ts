@@ -9,6 +9,8 @@ export type IgnoredEvent =
   | 'pd/slow-store-released'
   | 'pd/split-ids-given'
   | 'pd/split-reported'
+  | 'client/autocommit-begun'
+  | 'client/autocommit-ended'
   | 'raft/append-rejected'
   | 'raft/campaign-refused'
   | 'raft/commit-held'

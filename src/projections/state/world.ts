@@ -2,6 +2,8 @@
 // (folding) journal records with `foldRecord` (fold.ts). Folding mutates a world in place, so use `keepWorld`
 // (copy-on-write.ts) to get a copy that does not change.
 
+import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
+import { LIBRARY_DIALECT, type Dialect } from './dialect.ts';
 import { memoizeByText } from '../../base/memoize.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import { microsOf, settingsFrom, type Settings } from '../../tikv/config.ts';
@@ -82,6 +84,10 @@ export interface World {
   readonly traffic: Traffic;
   /** The items of the activity list. The field cannot be renamed, because outside programs read it through `state()`. */
   readonly history: readonly ActivityItem[];
+  /** What lines and buttons mean. It is the one field that comes from whoever runs the cluster, and not from records. */
+  readonly dialect: Dialect;
+  /** The kinds of keys that a client has begun to write. */
+  readonly kindsWritten: Readonly<Record<KeySpace, boolean>>;
   /** The actions that can be undone, oldest first. */
   readonly undo: readonly UndoStep[];
 }
@@ -110,6 +116,8 @@ export function newWorld(): World {
     broken: [],
     written: {},
     hasStrayed: false,
+    dialect: LIBRARY_DIALECT,
+    kindsWritten: { raw: false, txn: false },
     nodes: {},
     regions: {},
     replicas: {},

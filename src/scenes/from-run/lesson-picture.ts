@@ -10,7 +10,7 @@ import {
 } from '../../projections/pictures/views/names.ts';
 import type { ClusterLab } from '../../lab/lab.ts';
 import { mapRegions, regionAt } from '../../projections/topics/cluster/region-map.ts';
-import { isRaw } from '../../tikv/client/request.ts';
+import { isPlain } from '../../tikv/client/request.ts';
 import type { RunSegment } from './segments.ts';
 
 /** The maximum number of stores that fit as large cards. */
@@ -34,10 +34,10 @@ export function pictureFor(
     ({ before, outcome }) =>
       Object.keys(before.replicas).length <= CARDS_MAX && outcome.leaders.ofRegions.length <= 1,
   );
-  const isPlain = commands.every((each) =>
-    each.type === 'request' ? isRaw(each.request) : !['pd', 'join'].includes(each.type),
+  const isSimple = commands.every((each) =>
+    each.type === 'request' ? isPlain(each.request) : !['pd', 'join'].includes(each.type),
   );
-  return isSmall && isPlain ? 'cards' : 'cluster';
+  return isSmall && isSimple ? 'cards' : 'cluster';
 }
 
 /** Whether the user ran a transaction step by step, with buttons or in the console. */

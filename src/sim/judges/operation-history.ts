@@ -1,7 +1,7 @@
 // Builds the history of client operations for the linearizability checker, each with its start, end and result. An
 // operation without a response may or may not have taken effect.
 
-import { isRaw, type ClientResult, type RawClientRequest } from '../../tikv/client/request.ts';
+import { isPlain, type ClientResult, type PlainRequest } from '../../tikv/client/request.ts';
 import type { OutsideEvent, OutsideMessage } from '../../tikv/client/outside.ts';
 import type { JournalRecord } from '../record.ts';
 import type { OperationEntry, OpTiming } from './operation-entry.ts';
@@ -14,7 +14,7 @@ export type { OperationEntry } from './operation-entry.ts';
 
 interface OpenOperation {
   readonly timed: Pick<OpTiming, 'op' | 'client' | 'call' | 'calledAt'>;
-  readonly request: RawClientRequest;
+  readonly request: PlainRequest;
   /** Set for a request from an external program. */
   readonly message?: OutsideMessage;
 }
@@ -38,7 +38,7 @@ export class OperationHistory {
         return noteApplied(this.#order, record as RecordOf<typeof event.type>);
       case 'client/op-started': {
         const { op, request } = event;
-        if (!isRaw(request)) return;
+        if (!isPlain(request)) return;
         const timed = { op, client: id.node, call: n, calledAt: at };
         this.#open.set(`${id.node} ${op}`, { timed, request });
         return;

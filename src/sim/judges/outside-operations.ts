@@ -2,17 +2,14 @@
 // can hold both.
 
 import type { OutsideMessage } from '../../tikv/client/outside.ts';
-import type { ClientResult, RawClientRequest } from '../../tikv/client/request.ts';
+import type { ClientResult, PlainRequest } from '../../tikv/client/request.ts';
 import type { RawResponse } from '../../tikv/raftstore/message.ts';
 
 /**
  * Converts a raw request, or returns null for any other. A scan stops at its Region's end, so it is treated as a read of
  * just the keys in its `response`.
  */
-export function operationOf(
-  message: OutsideMessage,
-  response?: RawResponse,
-): RawClientRequest | null {
+export function operationOf(message: OutsideMessage, response?: RawResponse): PlainRequest | null {
   if (message.type !== 'kv-request') return null;
   const { request } = message;
   switch (request.type) {

@@ -36,7 +36,7 @@ import type { ClientEvent } from './event.ts';
 import type { Failure } from './failure.ts';
 import { PdCache, REFRESH_TIMER } from './pd-cache.ts';
 import { RegionCache } from './region-cache.ts';
-import { isRaw, type ClientOutcome, type ClientRequest } from './request.ts';
+import { isAutocommit, isPlain, type ClientOutcome, type ClientRequest } from './request.ts';
 import { leaveSilentLeader, tryEveryReplica } from './rules.ts';
 import { RunningOperation, type SavedOperation } from './running.ts';
 import { ClientSession, type SavedSession } from './session.ts';
@@ -350,7 +350,8 @@ export class KvClient {
     const changed = this.#session.end(op, outcome, sink.now);
     if (changed !== null) sink.emit(changed);
     sink.emit({ type: 'client/op-ended', op, request, outcome });
-    if (outcome.status === 'undetermined' && outcome.why.type === 'timed-out' && isRaw(request))
+    const isRawCommand = isPlain(request) && !isAutocommit(request);
+    if (outcome.status === 'undetermined' && outcome.why.type === 'timed-out' && isRawCommand)
       this.#onWriteTimedOut(outcome.why.node);
     for (const [part, wait] of running.held) this.#reach({ running, part }, wait);
     for (let next = this.#session.next(); next !== null; next = this.#session.next())
@@ -471,7 +472,7 @@ export class KvClient {
 
   /** Starts an operation for a generated workload. A raw operation stays outside any open transaction. */
   work(op: number, request: ClientRequest): void {
-    if (!isRaw(request)) return this.request(op, request);
+    if (!isPlain(request)) return this.request(op, request);
     this.#options.sink.emit({ type: 'client/op-started', op, request });
     if (this.#running.size >= OPERATIONS_MAX)
       return this.#refuse(op, request, { type: 'too-many-operations', limit: OPERATIONS_MAX });

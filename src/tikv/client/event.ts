@@ -16,6 +16,15 @@ export type ClientTxnEvent =
   | { readonly type: 'client/stale-ts-chosen'; readonly readTs: number }
   /** A statement in a read-committed transaction got its read timestamp. */
   | { readonly type: 'client/read-ts-chosen'; readonly startTs: number; readonly readTs: number }
+  /** A put or delete outside a transaction got the start timestamp of its own transaction. A retry gets a new one. */
+  | { readonly type: 'client/autocommit-begun'; readonly startTs: number; readonly key: Bytes }
+  /** The transaction of a single put or delete ended. */
+  | {
+      readonly type: 'client/autocommit-ended';
+      readonly startTs: number;
+      readonly status: 'committed' | 'failed' | 'undetermined';
+      readonly commitTs: number | null;
+    }
   /** A step-by-step commit paused at a step, and is waiting for the `continue` console command. */
   | { readonly type: 'client/commit-held'; readonly startTs: number; readonly step: CommitStep }
   /** A paused commit resumed. */

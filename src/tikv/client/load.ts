@@ -5,7 +5,7 @@
 import { PEOPLE } from '../../base/people.ts';
 import { below, chance, pick, type Rng } from '../../base/rng.ts';
 import { SECOND, type Micros } from '../ids.ts';
-import type { RawClientRequest, TxnClientRequest } from './request.ts';
+import type { PlainRequest, TxnClientRequest } from './request.ts';
 
 export const LOAD_KINDS = ['uniform', 'hot', 'append', 'names', 'traffic'] as const;
 export const TRAFFIC_KEYS = ['all', 'growing', 'one'] as const;
@@ -112,7 +112,7 @@ export const nextNames = ({ load, done }: RunningLoad, count: number): TxnClient
 ];
 
 /** Returns the next request of any load except `traffic`. It always consumes the same number of random values. */
-export function nextRequest(running: RunningLoad, rng: Rng): RawClientRequest {
+export function nextRequest(running: RunningLoad, rng: Rng): PlainRequest {
   const { load, done, hotFrom } = running;
   const any = below(rng, KEYS);
   const hot = hotFrom + below(rng, HOT_KEYS);

@@ -36,7 +36,7 @@ const CONFLICTS: readonly PlainTxnError['kind'][] = [
   'Deadlock',
 ];
 
-function conflictOf({ outcome }: Ended): PlainTxnError['kind'] | null {
+export function conflictOf({ outcome }: Ended): PlainTxnError['kind'] | null {
   if (outcome.status !== 'failed' || outcome.why.type !== 'txn-refused') return null;
   const { kind } = outcome.why.error;
   return CONFLICTS.includes(kind) ? kind : null;

@@ -5,6 +5,7 @@ import { assert, assertNever } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Broken } from '../rules/rule.ts';
 import { isOn } from '../rules/decide.ts';
+import { runAutocommit } from './autocommit.ts';
 import { Backoffer } from './backoffer.ts';
 import { commit } from './commit.ts';
 import { collectGarbage } from './gc.ts';
@@ -14,10 +15,11 @@ import { runRaw } from './raw.ts';
 import { reportReader, startReader } from './reader-reports.ts';
 import { Calls } from './region-request.ts';
 import {
-  isRaw,
+  isAutocommit,
+  isPlain,
   type ClientRequest,
   type ClientResult,
-  type RawClientRequest,
+  type PlainRequest,
   type TxnClientRequest,
 } from './request.ts';
 import { keepReporting, optionsInTransactions } from './rules.ts';
@@ -49,7 +51,8 @@ export function operation(
 /** Returns the read path that the request asks for, such as a follower read, or null for the default. */
 function chosenPath(request: ClientRequest, broken: Broken): Calls['path'] {
   if (!('read' in request)) return null;
-  const isObeyed = isRaw(request) || request.type === 'read' || isOn(optionsInTransactions, broken);
+  const isObeyed =
+    isPlain(request) || request.type === 'read' || isOn(optionsInTransactions, broken);
   return isObeyed ? (request.read ?? null) : null;
 }
 
@@ -62,12 +65,14 @@ function* outcomeOf(part: Part<ClientResult>): OperationBody {
   }
 }
 
-const run = (calls: Calls, request: ClientRequest, txn: OpenTxn | null): Part<ClientResult> =>
-  isRaw(request) ? runRaw(calls, request) : runTransactional(calls, request, txn);
+function run(calls: Calls, request: ClientRequest, txn: OpenTxn | null): Part<ClientResult> {
+  if (!isPlain(request)) return runTransactional(calls, request, txn);
+  return isAutocommit(request) ? runAutocommit(calls, request) : runRaw(calls, request);
+}
 
 function* runTransactional(
   calls: Calls,
-  request: Exclude<ClientRequest, RawClientRequest>,
+  request: Exclude<ClientRequest, PlainRequest>,
   txn: OpenTxn | null,
 ): Part<ClientResult> {
   if (request.type === 'begin') {

@@ -51,8 +51,9 @@ export interface Committing {
   /** True if the prewrite needs more than one request. */
   isSpread: boolean;
   isPrimaryLocked: boolean;
-  /** Starts the heartbeats that keep the primary's lock from expiring. */
-  readonly keepAlive: () => Part<void>;
+  /** Starts the heartbeats that keep the primary's lock from expiring. Null if the commit never leaves a lock. */
+  readonly keepAlive: (() => Part<void>) | null;
+  readonly txnSource?: number;
 }
 
 const sizeOf = ({ key, value }: KeyMutation): number => key.length + value.length;
@@ -117,7 +118,7 @@ function* prewriteUntilLocked(
       txn.isPrimaryLocked ||= batch.isPrimary;
       if (batch.isPrimary && txn.isSpread)
         yield { type: 'reach', step: 'between-locks', startTs: txn.startTs };
-      if (batch.isPrimary && isLarge(txn)) yield* txn.keepAlive();
+      if (batch.isPrimary && isLarge(txn) && txn.keepAlive !== null) yield* txn.keepAlive();
       return yield* noteLocked(txn, {
         minCommitTs: response.minCommitTs as number,
         onePcCommitTs: response.onePcCommitTs as number,
@@ -162,6 +163,7 @@ function requestFor(txn: Committing, batch: Batch<KeyMutation>, txnSize: number)
     tryOnePc: path === '1pc',
     isRetryRequest: false,
     assertionLevel: 'Off',
+    ...(txn.txnSource !== undefined && { txnSource: txn.txnSource }),
   };
   return ({ isRetry }: Target): PrewriteRequest => ({ ...request, isRetryRequest: isRetry });
 }

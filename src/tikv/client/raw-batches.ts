@@ -6,7 +6,7 @@ import { boundOf, keyOfBound, upperBoundOf } from '../raftstore/key-space.ts';
 import type { RawPair, RawRequest } from '../raftstore/message.ts';
 import { batchesOf, sendBatch } from './batches.ts';
 import type { Answered, Calls } from './region-request.ts';
-import type { ClientOutcome, RawClientRequest } from './request.ts';
+import type { ClientOutcome, PlainRequest } from './request.ts';
 import { Ended, together, type Part, type StoreResponse } from './wait.ts';
 import { keysOf } from './transaction.ts';
 
@@ -73,7 +73,7 @@ export function* batchGet(calls: Calls, keys: readonly Bytes[]): Part<RawPair[]>
 
 export function* batchWrite(
   calls: Calls,
-  request: Extract<RawClientRequest, { type: 'batch-put' | 'batch-delete' }>,
+  request: Extract<PlainRequest, { type: 'batch-put' | 'batch-delete' }>,
 ): Part<void> {
   const { done, ends } = yield* request.type === 'batch-put'
     ? send(calls, request.pairs, (items) => ({
@@ -90,7 +90,7 @@ export function* batchWrite(
 
 export function* deleteRange(
   calls: Calls,
-  { from, to, space }: Extract<RawClientRequest, { type: 'delete-range' }>,
+  { from, to, space }: Extract<PlainRequest, { type: 'delete-range' }>,
 ): Part<void> {
   const keySpace = space ?? 'raw';
   const upper = upperBoundOf(keySpace, to);

@@ -9,11 +9,11 @@ import { decodeRawKey, encodeRawKey } from '../raftstore/raw-codec.ts';
 import type { Region } from '../raftstore/region.ts';
 import { batchGet, batchWrite, deleteRange } from './raw-batches.ts';
 import type { Calls } from './region-request.ts';
-import type { ClientResult, RawClientRequest } from './request.ts';
+import type { ClientResult, PlainRequest } from './request.ts';
 import type { Part } from './wait.ts';
 
 /** Runs a raw operation. Region boundaries are encoded keys, so a key is encoded before its Region is looked up. */
-export function* runRaw(calls: Calls, request: RawClientRequest): Part<ClientResult> {
+export function* runRaw(calls: Calls, request: PlainRequest): Part<ClientResult> {
   switch (request.type) {
     case 'get': {
       const { key } = request;
@@ -56,7 +56,7 @@ export function* runRaw(calls: Calls, request: RawClientRequest): Part<ClientRes
   }
 }
 
-type Scan = Extract<RawClientRequest, { type: 'scan' }>;
+type Scan = Extract<PlainRequest, { type: 'scan' }>;
 
 /** Scans the part of the range in the Region that contains `routeKey`, appends to `pairs`, and returns that Region. */
 function* scanPart(

@@ -2,14 +2,17 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { StoreId } from '../ids.ts';
+import type { KeySpace } from '../raftstore/key-space.ts';
 import type { RawPair } from '../raftstore/message.ts';
 import type { Doubt, Failure } from './failure.ts';
 
-/** Commands on raw keys. Keys and values are the user's bytes. */
-export type RawClientRequest =
-  | { readonly type: 'put'; readonly key: Bytes; readonly value: Bytes }
-  | { readonly type: 'get'; readonly key: Bytes; readonly read?: ReadPath }
-  | { readonly type: 'delete'; readonly key: Bytes }
+/**
+ * Requests that need no transaction. Keys and values are the user's bytes. The keys are raw, unless `space` is `txn`.
+ */
+export type PlainRequest =
+  | { readonly type: 'put'; readonly key: Bytes; readonly value: Bytes; readonly space?: 'txn' }
+  | { readonly type: 'get'; readonly key: Bytes; readonly read?: ReadPath; readonly space?: 'txn' }
+  | { readonly type: 'delete'; readonly key: Bytes; readonly space?: 'txn' }
   /** Scans `from` ≤ key < `to`. An empty `to` means no upper bound. */
   | {
       readonly type: 'scan';
@@ -20,6 +23,7 @@ export type RawClientRequest =
       /** Scans the same range backward, from its end. */
       readonly reverse?: true;
       readonly keyOnly?: true;
+      readonly space?: 'txn';
     }
   /** A batch becomes one request per Region. Each request is atomic, but the whole batch is not. */
   | { readonly type: 'batch-put'; readonly pairs: readonly RawPair[] }
@@ -138,11 +142,33 @@ export type MoveRequest = {
   readonly name?: string;
 } & Omit<TxnMode, 'at' | 'readCommitted'>;
 
-export type ClientRequest = RawClientRequest | TxnClientRequest | SnapshotRequest | MoveRequest;
+export type ClientRequest = PlainRequest | TxnClientRequest | SnapshotRequest | MoveRequest;
 
-/** Returns whether the request operates on raw keys. */
-export function isRaw(request: ClientRequest): request is RawClientRequest {
-  return ['put', 'get', 'delete', 'scan'].includes(request.type) || isRawOnly(request);
+/** A plain request on transactional keys, which runs as a transaction of its own. */
+export type AutocommitRequest = BasicRequest & { readonly space: 'txn' };
+
+const BASIC_TYPES = ['put', 'get', 'delete', 'scan'] as const;
+
+/** The four requests that work on both kinds of keys, inside and outside a transaction. */
+export type BasicRequest = Extract<PlainRequest, { type: (typeof BASIC_TYPES)[number] }>;
+
+export const isBasic = (request: ClientRequest): request is BasicRequest =>
+  (BASIC_TYPES as readonly string[]).includes(request.type);
+
+export const isPlain = (request: ClientRequest): request is PlainRequest =>
+  isBasic(request) || isRawOnly(request);
+
+export const isAutocommit = (request: ClientRequest): request is AutocommitRequest =>
+  isBasic(request) && request.space === 'txn';
+
+/** The kind of the keys that a request reads or writes, once its client has placed it in or outside a transaction. */
+export const spaceOfRequest = (request: ClientRequest): KeySpace =>
+  isPlain(request) && !('space' in request) ? 'raw' : 'txn';
+
+/** The keys that the request creates if they do not exist yet. */
+export function keysCreatedBy(request: ClientRequest): readonly Bytes[] {
+  if (request.type === 'batch-put') return request.pairs.map(([key]) => key);
+  return 'value' in request ? [request.key] : [];
 }
 
 /** True for a raw request that has no meaning in a transaction, and is refused while one is open. */

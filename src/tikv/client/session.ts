@@ -5,7 +5,7 @@ import type { Micros } from '../ids.ts';
 import type { ClientEvent } from './event.ts';
 import type { Failure } from './failure.ts';
 import type { ClientOutcome, ClientRequest, TxnMode } from './request.ts';
-import { isRaw, isRawOnly } from './request.ts';
+import { isBasic, isPlain, isRawOnly } from './request.ts';
 import { newTxn, withWrite, type OpenTxn } from './transaction.ts';
 import type { TxnChange } from './wait.ts';
 
@@ -40,19 +40,9 @@ export class ClientSession {
   meant({ op, request }: Operation): ClientRequest {
     if (request.type === 'begin') return { ...request, name: request.name ?? `t${op}` };
     if (request.type === 'move') return { ...request, name: request.name ?? `m${op}` };
-    if (!this.#willBeOpen()) return request;
-    switch (request.type) {
-      case 'put':
-        return { ...request, type: 'txn-put' };
-      case 'get':
-        return { ...request, type: 'txn-get' };
-      case 'delete':
-        return { ...request, type: 'txn-delete' };
-      case 'scan':
-        return isRawOnly(request) ? request : { ...request, type: 'txn-scan' };
-      default:
-        return request;
-    }
+    if (!isBasic(request) || isRawOnly(request) || !this.#willBeOpen()) return request;
+    const { space: _space, ...statement } = request;
+    return { ...statement, type: `txn-${request.type}` } as ClientRequest;
   }
 
   /** Returns whether a transaction will be open after all pending requests have succeeded. */
@@ -86,7 +76,7 @@ export class ClientSession {
   #belongs(request: ClientRequest): boolean {
     if (request.type === 'read')
       return request.at === null && request.read?.type !== 'stale' && this.#txn !== null;
-    return !isRaw(request) && request.type !== 'gc';
+    return !isPlain(request) && request.type !== 'gc';
   }
 
   #refusal(request: ClientRequest): Failure | null {

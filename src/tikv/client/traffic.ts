@@ -8,11 +8,11 @@ import { SECOND, type Micros } from '../ids.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 import { regionHolds, type Region } from '../raftstore/region.ts';
 import { RATE_MAX, UNANSWERED_MAX, type Load, type TrafficOptions } from './load.ts';
-import type { RawClientRequest } from './request.ts';
+import type { PlainRequest } from './request.ts';
 
-const ONE_KEY = 'ann';
+export const ONE_KEY = 'ann';
 /** The prefix of the load's sequential keys, chosen so that they sort after the keys that are people's names. */
-const GROWING_PREFIX = 'zz';
+export const GROWING_PREFIX = 'zz';
 /** How many of the newest keys a read picks from, when the load writes sequential keys. */
 const RECENT_KEYS = 20;
 /** The minimum per-Region limit on requests in flight, no matter how few of the load's keys the Region holds. */
@@ -57,7 +57,7 @@ export function nextTraffic(
   counters: TrafficCounters,
   client: TrafficClient,
   rng: Rng,
-): RawClientRequest | null {
+): PlainRequest | null {
   const { reads, keys, path } = trafficOptions(load);
   const isRead = below(rng, 100) < reads;
   const name = pick(rng, PEOPLE);

@@ -10,7 +10,7 @@ import type { MvccEvent } from './event.ts';
 import { decodeKey, TXN_RANGE, truncateTs, tsOfKey } from './key.ts';
 import { decodeLock } from './lock.ts';
 import { plainTs } from './timestamp.ts';
-import { decodeWrite, isProtected } from './write.ts';
+import { AUTOCOMMIT_SOURCE, decodeWrite, isProtected } from './write.ts';
 
 type RowEvent = Extract<MvccEvent, { type: `${string}-${'written' | 'removed'}` }>;
 
@@ -63,6 +63,7 @@ function eventOf(op: Exclude<KvOp, { type: 'delete-range' }>): RowEvent {
     overlappedRollback: write.hasOverlappedRollback,
     gcFence: write.gcFence === null ? null : plainTs(write.gcFence),
     shortValue: write.type === 'Put' ? write.shortValue : null,
+    ...(write.txnSource === AUTOCOMMIT_SOURCE && { isAutocommit: true }),
   };
 }
 

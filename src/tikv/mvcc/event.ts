@@ -35,6 +35,8 @@ export type MvccEvent =
       readonly overlappedRollback: boolean;
       readonly gcFence: PlainTs | null;
       readonly shortValue: Bytes | null;
+      /** Set if a put or delete outside a transaction wrote the record. */
+      readonly isAutocommit?: true;
     }
   /** A replica removed a commit or rollback record. */
   | { readonly type: 'mvcc/write-removed'; readonly key: Bytes; readonly commitTs: PlainTs }

@@ -22,6 +22,12 @@ export interface Write {
   readonly txnSource: number;
 }
 
+/**
+ * The txn_source of a put or delete that is a transaction of its own. TiKV leaves this bit unused. Loom sets it, so that
+ * a message, a log entry or a version can be shown as that plain write without knowing its client.
+ */
+export const AUTOCOMMIT_SOURCE = 2 ** 20;
+
 /** The value that marks a rollback as protected, so that it is never collapsed into a later rollback. */
 const PROTECTED = 'p';
 

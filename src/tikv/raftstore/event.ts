@@ -39,6 +39,8 @@ export type EntryContent =
       readonly keys: readonly Bytes[];
       readonly startTs: number | 'max';
       readonly commitTs: number | 'max' | null;
+      /** Set if the entry commits a put or delete that is a transaction of its own. A null value is a delete. */
+      readonly plain?: { readonly key: Bytes; readonly value: Bytes | null };
     }
   /** An admin command. `detail` summarizes its arguments, such as `+s4` or `compact to 20`. */
   | { readonly type: 'admin'; readonly command: string; readonly detail?: FixedText };

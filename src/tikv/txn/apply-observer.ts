@@ -52,7 +52,7 @@ function txnContentOf(ops: WriteBatch): TxnContent | null {
   const writes = events.filter((event) => event.type === 'mvcc/write-written');
   const locks = events.filter((event) => event.type === 'mvcc/lock-written');
   const committed = writes.filter(({ writeType }) => writeType !== 'Rollback');
-  if (committed.length > 0) return commitContent(committed);
+  if (committed.length > 0) return commitContent(committed, events);
   if (writes.length > 0) return content('rollback', keysOf(writes), writes[0]?.startTs ?? 0);
   if (locks.length > 0) return lockContent(locks);
   const onlyUnlocks = events.every(({ type }) => type === 'mvcc/lock-removed');
@@ -72,9 +72,13 @@ const keysOf = (events: readonly { readonly key: Bytes }[]): Bytes[] => [
   ...new Set(events.map(({ key }) => key)),
 ];
 
-function commitContent(writes: readonly WriteWritten[]): TxnContent {
-  const [{ startTs, commitTs }] = writes as [WriteWritten];
-  return content('commit', keysOf(writes), startTs, commitTs);
+function commitContent(writes: readonly WriteWritten[], events: readonly MvccEvent[]): TxnContent {
+  const [first] = writes as [WriteWritten];
+  const commit = content('commit', keysOf(writes), first.startTs, first.commitTs);
+  // A rollback can rewrite an existing commit record, which is not a new write.
+  if (first.isAutocommit !== true || first.gcFence !== null) return commit;
+  const longValue = events.find((event) => event.type === 'mvcc/value-written')?.value;
+  return { ...commit, plain: { key: first.key, value: first.shortValue ?? longValue ?? null } };
 }
 
 /** Describes a batch that writes locks. If min_commit_ts is higher than a prewrite would set it, a reader has pushed it. */

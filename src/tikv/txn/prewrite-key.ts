@@ -168,6 +168,7 @@ function writeLock(work: Work, at: PrewriteKey, status: LockStatus): Refusable<T
     shortValue: isShort ? value : null,
     forUpdateTs: Math.max(request.forUpdateTs, pessimisticLock?.forUpdateTs ?? 0),
     txnSize: request.txnSize,
+    txnSource: request.txnSource ?? 0,
     minCommitTs: Math.max(request.minCommitTs, pessimisticLock?.minCommitTs ?? 0),
   });
   const minCommitTs = minCommitTsOf(work, at, lock);

@@ -129,7 +129,8 @@ function accept(work: Work, request: PrewriteRequest, progress: Progress): Comma
   // A one-phase commit writes commit records directly, in place of its locks.
   for (const { key, lock, wasLocked } of work.txn.takeLocksForOnePc()) {
     const type = WRITE_TYPE_OF[lock.type as Exclude<LockType, 'Pessimistic'>];
-    work.txn.putWrite(key, onePcCommitTs, newWrite(type, lock.startTs, lock.shortValue));
+    const write = { ...newWrite(type, lock.startTs, lock.shortValue), txnSource: lock.txnSource };
+    work.txn.putWrite(key, onePcCommitTs, write);
     if (wasLocked) work.txn.unlock(key, lock, onePcCommitTs);
   }
   return {

@@ -38,6 +38,8 @@ export interface PrewriteRequest {
   readonly tryOnePc: boolean;
   readonly isRetryRequest: boolean;
   readonly assertionLevel: AssertionLevel;
+  /** Says where the write comes from. The store copies it into the lock and the commit record. */
+  readonly txnSource?: number;
 }
 
 export interface CommitRequest {

@@ -1,12 +1,17 @@
-// Determines whether each key is raw or transactional and which names are unused, so that the UI never creates the same
-// key in both key spaces. Sample keys (the page's starter data) begin raw and are converted when a transaction needs
-// them.
+// Determines whether each key is raw or transactional and which names are unused, so that lines and buttons never create
+// the same key in both key spaces. In a cluster from edition 6 or earlier, the sample keys (the page's starter data)
+// begin raw and are converted when a transaction needs them.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { PEOPLE } from '../../../base/people.ts';
-import { plannedNames } from '../../../tikv/client/load.ts';
+import { plannedNames, type Load } from '../../../tikv/client/load.ts';
+import { mayWrite } from '../../../tikv/client/load-keys.ts';
+import { keysCreatedBy, spaceOfRequest } from '../../../tikv/client/request.ts';
+import type { Operation } from '../../state/clients.ts';
+import { valueIn } from '../../topics/clients/other-key-space.ts';
 import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import { openOperations } from '../../topics/cluster/selectors.ts';
+import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { newestValue } from '../../state/mvcc.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { World } from '../../state/world.ts';
@@ -48,17 +53,69 @@ export function kindOfKey(world: World, key: Bytes): KeySpace | null {
   return converted.includes(key) || versionsOfKey(world, key) !== null ? 'txn' : null;
 }
 
+const runningLoads = ({ clients }: World): Load[] =>
+  Object.values(clients).flatMap(({ load }) => load?.load ?? []);
+
 const hasTransacted = (world: World): boolean =>
   world.transactions.list.length > 0 ||
   openOperations(world).some(({ request }) => request.type === 'begin') ||
   Object.values(world.clients).some(({ load }) => load?.load.space === 'txn');
 
-/** Returns the kind (raw or transactional) for a new key, which matches most existing keys. */
+/** Returns the kind that the cluster holds, which is that of a new key, a range or a split point. */
 export function newKeyKind(world: World): KeySpace {
+  const { dialect, settings, kindsWritten, transactions, regions } = world;
+  if (dialect.convertsSamples) return commonerKind(world);
+  if (dialect.api !== null) return dialect.api;
+  if (settings['client.raw-keys']) return 'raw';
+  const loads = runningLoads(world);
+  const hasTxnKeys =
+    kindsWritten.txn ||
+    loads.some(({ space }) => space === 'txn') ||
+    Object.values(transactions.versions).some((rows) => rows.length > 0);
+  if (hasTxnKeys) return 'txn';
+  const hasRawKeys =
+    kindsWritten.raw ||
+    loads.length > 0 ||
+    Object.values(regions).some(({ data }) => data.length > 0);
+  return hasRawKeys ? 'raw' : dialect.firstKind;
+}
+
+function commonerKind(world: World): KeySpace {
   if (world.samples.converted.length > 0) return 'txn';
   // If a transaction has begun in an empty cluster, assume transactional keys, since its writes may still be in flight.
   if (rawKeys(world).length + world.samples.raw.length === 0 && hasTransacted(world)) return 'txn';
   return versionsNow(world).length >= Math.max(1, rawKeys(world).length) ? 'txn' : 'raw';
+}
+
+/** Whether a key of this kind exists, or a request, a load or an open transaction may still create it. */
+export function isKeyOfKind(world: World, space: KeySpace, key: Bytes): boolean {
+  if (valueIn(world, space, key) !== null) return true;
+  const loads = runningLoads(world).filter((load) => (load.space ?? 'raw') === space);
+  if (loads.some((load) => mayWrite(load, key))) return true;
+  if (!world.kindsWritten[space]) return false;
+  const creates = ({ request }: Operation): boolean =>
+    spaceOfRequest(request) === space && keysCreatedBy(request).includes(key);
+  const mayStillHappen = ({ outcome, abandoned }: Operation): boolean =>
+    abandoned || outcome?.status === 'undetermined';
+  const isRequested = Object.values(world.clients).some(
+    ({ open, ended }) =>
+      open.some(creates) || ended.some((each) => mayStillHappen(each) && creates(each)),
+  );
+  if (isRequested || space === 'raw') return isRequested;
+  return (
+    Boolean(versionsOfKey(world, key)?.lock) ||
+    world.transactions.list.some(
+      ({ endedAt, buffer }) => endedAt === null && buffer.some(([each]) => each === key),
+    )
+  );
+}
+
+/** Returns the kind that a line without `--raw` or `--txn` gives this key, or a range if `key` is null. */
+export function plainKind(world: World, key: Bytes | null): KeySpace {
+  if (world.dialect.api !== null) return world.dialect.api;
+  if (key === null) return newKeyKind(world);
+  if (isKeyOfKind(world, 'raw', key)) return 'raw';
+  return isKeyOfKind(world, 'txn', key) ? 'txn' : newKeyKind(world);
 }
 
 /**
@@ -67,15 +124,18 @@ export function newKeyKind(world: World): KeySpace {
  */
 const RAW_SAMPLES_MAX = 8;
 
-/** Returns the kind for a new key. If it is transactional, the caller must convert the sample keys first. */
+/** Returns the kind for a button's new key. If it is transactional, the caller must convert any raw sample keys first. */
 export const kindToCreate = (world: World): KeySpace =>
-  world.samples.raw.length < RAW_SAMPLES_MAX ? newKeyKind(world) : 'txn';
+  world.dialect.convertsSamples && world.samples.raw.length >= RAW_SAMPLES_MAX
+    ? 'txn'
+    : newKeyKind(world);
 
 /**
  * Whether a new raw key can be a sample key. It cannot if the user has other raw keys, because those would stay raw
  * when the sample keys become transactional.
  */
 export const takesSamples = (world: World): boolean =>
+  (world.dialect.convertsSamples || world.samples.raw.length > 0) &&
   rawKeys(world).every(({ key }) => world.samples.raw.includes(key));
 
 const FIRST_NAMES = ['ann', 'bob', 'joe', 'zoe', 'eve', 'kim', 'max', 'sam'];
@@ -83,7 +143,8 @@ const FIRST_NAMES = ['ann', 'bob', 'joe', 'zoe', 'eve', 'kim', 'max', 'sam'];
 /** Returns all key names in use, raw or transactional, including those about to be written. */
 export const takenNames = (world: World): Set<Bytes> =>
   new Set([
-    ...Object.values(world.clients).flatMap(({ load }) => (load ? plannedNames(load.load) : [])),
+    ...runningLoads(world).flatMap(plannedNames),
+    ...(trafficLoad(world) === null || world.dialect.convertsSamples ? [] : PEOPLE),
     ...world.samples.converted,
     ...world.samples.raw,
     ...[...rawKeys(world), ...versionsNow(world)].map(({ key }) => key),

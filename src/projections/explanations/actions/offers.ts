@@ -97,19 +97,18 @@ function writeOffer(world: World, restartsStores: boolean): ActionOffer {
   const pair = { key: freeNames(world).next().value, value: BALANCE };
   const obstacle = writeObstacle(world, client, space, [pair.key]);
   if (obstacle !== null) return unavailable(obstacle);
-  const requests: ClientRequest[] =
-    space === 'raw'
-      ? [{ type: 'put', ...pair }]
-      : inTransaction(nextTransaction(world), { type: 'txn-put', ...pair });
+  const isExplicit = space === 'txn' && world.dialect.convertsSamples;
+  const requests: ClientRequest[] = isExplicit
+    ? inTransaction(nextTransaction(world), { type: 'txn-put', ...pair })
+    : [{ type: 'put', ...pair, ...(space === 'txn' && { space }) }];
   const down = storesOf(world).filter(
     (node) => restartsStores && world.nodes[node]?.status === 'down',
   );
   const { key, value } = pair;
   const plan = {
-    hint:
-      space === 'raw'
-        ? t('{client} writes {key} = {value}.', { client, key, value })
-        : t('{client} writes {key} = {value} in a transaction of its own.', { client, key, value }),
+    hint: isExplicit
+      ? t('{client} writes {key} = {value} in a transaction of its own.', { client, key, value })
+      : t('{client} writes {key} = {value}.', { client, key, value }),
     clients: [client],
     commands: [
       ...down.map((node): Command => ({ type: 'restart', node })),

@@ -2,7 +2,12 @@
 // cluster already uses.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import type { ClientRequest, RawClientRequest } from '../../../tikv/client/request.ts';
+import {
+  isBasic,
+  isRawOnly,
+  type ClientRequest,
+  type PlainRequest,
+} from '../../../tikv/client/request.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';
 import { nextTransaction } from '../../topics/cluster/selectors.ts';
@@ -57,6 +62,8 @@ export function requestOffer(world: World, client: NodeId, request: ClientReques
   const creates = known === null && 'value' in request;
   if ((known ?? (creates ? kindToCreate(world) : newKeyKind(world))) === 'raw')
     return { ...planOf(request), isSample: creates && takesSamples(world) };
+  if (!world.dialect.convertsSamples && isBasic(request) && !isRawOnly(request))
+    return planOf({ ...request, space: 'txn' });
   if (request.type === 'get' && request.read === undefined)
     return planOf({ type: 'read', keys: [request.key], at: null });
   if (request.type === 'get' || request.type === 'scan')
@@ -92,7 +99,7 @@ function readOffer(
   return withSetup(world, { ...plan, commands }, raw.length === 0 ? { convert: [] } : {});
 }
 
-type KeyRequest = Extract<RawClientRequest, { type: (typeof ADAPTED_REQUESTS)[number] }>;
+type KeyRequest = Extract<PlainRequest, { type: (typeof ADAPTED_REQUESTS)[number] }>;
 
 const isKeyRequest = (request: ClientRequest): request is KeyRequest =>
   ['put', 'get', 'delete', 'scan', 'cas'].includes(request.type);

@@ -10,7 +10,13 @@ import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
 import { shown } from '../../state/format.ts';
 import { operatorOn } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
-import { freeNames, keysAfterConversion, type KnownKey, newKeyKind } from './key-kinds.ts';
+import {
+  freeNames,
+  keysAfterConversion,
+  type KnownKey,
+  newKeyKind,
+  takesSamples,
+} from './key-kinds.ts';
 import { pdObstacle, regionObstacle, withSetup } from './obstacles.ts';
 import {
   simplePlan,
@@ -54,7 +60,8 @@ export function splitOffer(
 ): ActionOffer {
   if (mapRegions(world).length === 0) return unavailable(t('The cluster is starting.'));
   const keys: KeyInSpace[] = keysAfterConversion(world);
-  const isRaw = keys.length > 0 && world.samples.raw.length === 0 && newKeyKind(world) === 'raw';
+  const willConvert = keys.length === 0 ? takesSamples(world) : world.samples.raw.length > 0;
+  const isRaw = !willConvert && newKeyKind(world) === 'raw';
   const space = isRaw ? 'raw' : 'txn';
   if (key !== undefined)
     return splitAt(world, keys.findLast((each) => each.key === key) ?? { space, key });

@@ -1,7 +1,7 @@
 // Narrates a client's request up to its response. A request in a transaction is narrated as part of that transaction.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import { isRaw } from '../../../tikv/client/request.ts';
+import { isPlain } from '../../../tikv/client/request.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { callErrorWords } from '../../topics/clients/failure-words.ts';
@@ -122,7 +122,7 @@ function txnOfRequest(world: World, clientOp: Operation): TrackedTxn | undefined
   const { request, client, startedAt, endedAt } = clientOp;
   if (request.type === 'move') return attemptsOf(world, clientOp).at(-1);
   if (clientOp.txnTs !== undefined) return txnOf(world, clientOp.txnTs) ?? undefined;
-  if (isRaw(request) || request.type === 'read' || request.type === 'gc') return undefined;
+  if (isPlain(request) || request.type === 'read' || request.type === 'gc') return undefined;
   const txn = world.transactions.list.findLast(
     (each) => each.client === client && each.begunAt <= (endedAt ?? Infinity),
   );

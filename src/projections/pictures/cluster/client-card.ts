@@ -4,7 +4,7 @@ import { clippedToLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import { LOAD_TXN } from '../../../tikv/client/load.ts';
-import { isRaw } from '../../../tikv/client/request.ts';
+import { isPlain } from '../../../tikv/client/request.ts';
 import { SECOND, type Micros, type NodeId } from '../../../tikv/ids.ts';
 import { backOffShort } from '../../topics/clients/failure-words.ts';
 import { operationStatus } from '../../topics/clients/operation-status.ts';
@@ -89,7 +89,7 @@ function workOf(
   const userOps = open.filter(isUserOp);
   // A transaction's statements run in order, but raw requests run concurrently.
   const operation =
-    userOps.find(({ request }) => !isRaw(request)) ?? userOps.at(-1) ?? ended.findLast(isUserOp);
+    userOps.find(({ request }) => !isPlain(request)) ?? userOps.at(-1) ?? ended.findLast(isUserOp);
   const endedAt = operation === undefined ? -Infinity : (operation.endedAt ?? Infinity);
   const txn = world.transactions.list.findLast(
     ({ client, name, begunAt }) =>
@@ -163,7 +163,7 @@ const waitingStep = (node: NodeId): ClientStep =>
 
 function requestWork(world: World, operation: Operation): ClientWork {
   const { request, client, endedAt } = operation;
-  const space = isRaw(request) ? 'raw' : 'txn';
+  const space = isPlain(request) ? 'raw' : 'txn';
   const work = {
     ...NO_WORK,
     doing: requestCaption(operation),
@@ -171,7 +171,9 @@ function requestWork(world: World, operation: Operation): ClientWork {
     steps: [requestStep(operation)],
   };
   if (endedAt !== null) return work;
-  const lock = isRaw(request) ? undefined : lockWaits(world).find((wait) => wait.client === client);
+  const lock = isPlain(request)
+    ? undefined
+    : lockWaits(world).find((wait) => wait.client === client);
   if (lock !== undefined) {
     const words = t('waits for {txn}’s lock', { txn: nameWord(lock.holder.name) });
     const steps = [clientStep(words, 'blocked', t('waiting'))];

@@ -1,7 +1,7 @@
 // Decides which nodes to draw on a screen that starts with only the stores. A client or PD appears as soon as it is
 // involved, because a headline or a label may then name it.
 
-import { isRaw } from '../../../tikv/client/request.ts';
+import { isPlain } from '../../../tikv/client/request.ts';
 import { isPdNode, type NodeId } from '../../../tikv/ids.ts';
 import type { Command } from '../../../sim/command.ts';
 import { isSetupOp } from '../../state/samples.ts';
@@ -11,7 +11,7 @@ import type { World } from '../../state/world.ts';
 export type VisibleNodes = 'all' | 'clients' | 'stores';
 
 function needsPd(command: Command): boolean {
-  if (command.type === 'request') return !isRaw(command.request);
+  if (command.type === 'request') return !isPlain(command.request);
   return command.type === 'pd' || command.type === 'join';
 }
 

@@ -3,7 +3,7 @@
 
 import { idText } from '../../../sim/record-id.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
+import { isPlain, type ClientRequest } from '../../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { NodeMessage } from '../../../tikv/node/message.ts';
 import { isSameInput } from '../../topics/journal/queue-turns.ts';
@@ -105,7 +105,7 @@ class OperationTracker {
   #checkClientEvent({ event, id, at }: JournalRecord, op: number): boolean {
     const queue = this.#queues.get(id.node) ?? new Set<number>();
     this.#queues.set(id.node, queue);
-    if (event.type === 'client/op-started' && !isRaw(event.request)) {
+    if (event.type === 'client/op-started' && !isPlain(event.request)) {
       queue.add(op);
       this.#addToTransaction(id.node, op, event.request);
     }

@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { CallError } from '../../../tikv/client/failure.ts';
-import { isRaw, type ClientOutcome, type ClientRequest } from '../../../tikv/client/request.ts';
+import { isPlain, type ClientOutcome, type ClientRequest } from '../../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { boundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import { canElect } from '../../../tikv/raftstore/recovery.ts';
@@ -101,7 +101,7 @@ function hungDisks(world: World, region: RegionId): NodeId[] {
 
 function lostRead(world: World, request: ClientRequest): HiddenCause | null {
   if (world.recovery.losses.length === 0) return null;
-  const space = isRaw(request) ? 'raw' : 'txn';
+  const space = isPlain(request) ? 'raw' : 'txn';
   switch (request.type) {
     case 'get':
     case 'txn-get':

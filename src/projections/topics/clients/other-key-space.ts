@@ -2,13 +2,13 @@
 // out, so that no data appears to be lost.
 
 import { isInRange, type Bytes, type BytesRange } from '../../../base/bytes.ts';
-import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
+import { spaceOfRequest, type ClientRequest } from '../../../tikv/client/request.ts';
 import { boundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import { regionHolds } from '../../../tikv/raftstore/region.ts';
 import type { UnseenPair } from '../../state/clients.ts';
 import { dataAt } from '../../state/region-data.ts';
 import { versionsNow } from '../transactions/key-lookup.ts';
-import { newestValue, type KeyVersions } from '../../state/mvcc.ts';
+import { newestValue, versionsOn, type KeyVersions } from '../../state/mvcc.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import type { World } from '../../state/world.ts';
 
@@ -17,7 +17,7 @@ const UNSEEN_KEPT = 8;
 
 /** Returns the other key space's values for the keys that a request reads. */
 export function unseenBy(world: World, request: ClientRequest): UnseenPair[] {
-  const space = isRaw(request) ? 'txn' : 'raw';
+  const space = spaceOfRequest(request) === 'raw' ? 'txn' : 'raw';
   switch (request.type) {
     case 'get':
     case 'txn-get':
@@ -49,8 +49,8 @@ export function valueIn(world: World, space: KeySpace, key: Bytes): Bytes | null
     const owner = Object.values(world.regions).find(({ region }) => regionHolds(region, bound));
     return owner === undefined ? null : dataAt(owner, key);
   }
-  const rows = Object.values(world.transactions.versions).flatMap(
-    (store) => store.find((each) => each.key === key) ?? [],
+  const rows = Object.keys(world.transactions.versions).flatMap(
+    (store) => versionsOn(world.transactions, store, key) ?? [],
   );
   // Use the most up-to-date replica, since some may lag.
   const newestOf = ({ writes }: KeyVersions) => Number(writes[0]?.commitTs ?? 0);

@@ -4,7 +4,7 @@ import { assertNever } from '../../../base/assert.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { rich, t, type TextPart } from '../../../language/translate.ts';
 import {
-  isRaw,
+  isPlain,
   type ClientOutcome,
   type ClientRequest,
   type ClientResult,
@@ -152,7 +152,7 @@ function unseenNote(request: ClientRequest, unseen: readonly UnseenPair[]): stri
   if (count === 0) return null;
   const keys = unseen.map(([key]) => key);
   const pairs = pairsWords(unseen);
-  if (isRaw(request))
+  if (isPlain(request))
     return t(
       'Transactions wrote {pairs}; raw reads do not see {count, plural, one {it. To see it} other {them. To see them}}, type: {line}',
       { pairs, count, line: consoleLine('read', keys) },

@@ -147,6 +147,8 @@ const DESCRIPTIONS: Readonly<Record<SettingName, () => string>> = {
     t(
       'A leader with a valid lease reads at once, for gets, scans and transactions. Otherwise every read asks a majority.',
     ),
+  'client.raw-keys': () =>
+    t('Buttons and plain lines create raw keys (RawKV), even once transactional keys exist.'),
   'pd.members': () =>
     t(
       'How many members PD has: 1, 3 or 5. Several members elect a leader, and replace it if it fails.',

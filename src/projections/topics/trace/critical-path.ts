@@ -2,7 +2,7 @@
 // backward, because each of the client's journal records points to the response, failure or timer that caused it.
 
 import type { JournalRecord } from '../../../sim/record.ts';
-import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
+import { isPlain, type ClientRequest } from '../../../tikv/client/request.ts';
 import { microsOf } from '../../../tikv/config.ts';
 import { isPdNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
 import { isRoutineCall } from '../../../tikv/pd/message.ts';
@@ -145,7 +145,7 @@ function queueOf(query: Query, { op, client, started, to }: OpLifetime): Critica
 
 /** Whether a request can be a step of a transaction. */
 export const isSessionRequest = (request: ClientRequest): boolean =>
-  !isRaw(request) &&
+  !isPlain(request) &&
   request.type !== 'gc' &&
   (request.type !== 'read' || (request.at === null && request.read?.type !== 'stale'));
 

@@ -1,5 +1,6 @@
 // Wraps `startInMemory` with the defaults that most tests need, and runs console lines on the resulting lab.
 
+import { dialectOf, MEANINGS } from '../../../lab/dialects.ts';
 import { replayedLab } from '../../../lab/in-memory/memory-histories.ts';
 import { startInMemory, type InMemory } from '../../../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../../../lab/lab.ts';
@@ -7,6 +8,7 @@ import { readRecording } from '../../../lab/recording/recording-format.ts';
 import type { ClusterConfig } from '../../../sim/cluster-config.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 
+/** Starts a lab in which plain lines mean raw keys, so that a test can use both kinds side by side. */
 export const labOf = (
   seed = 7,
   cluster: Partial<ClusterConfig> = {},
@@ -16,8 +18,16 @@ export const labOf = (
     seed,
     cluster: { clients: 2, ...cluster },
     onRecords,
+    dialect: MEANINGS.early.dialect,
     lab: { loom: 'test', build: 'test', paced: true },
   });
+
+/** Starts a lab whose keys are transactional from the start, as they are in the page. */
+export async function txnLabOf(...options: Parameters<typeof labOf>): Promise<ClusterLab> {
+  const lab = await labOf(...options);
+  lab.dialect = dialectOf(MEANINGS.current, { isTransactional: true });
+  return lab;
+}
 
 /** Runs these lines, and throws if one is refused. */
 export async function runAll(lab: ClusterLab, lines: readonly string[]): Promise<void> {
@@ -45,5 +55,9 @@ export async function recorded(
 export async function labOfRecording(text: string): Promise<ClusterLab> {
   const read = readRecording(text);
   if (!read.ok) throw new Error(read.reason);
-  return replayedLab(read.recording, { loom: 'test', build: 'test' });
+  return replayedLab(read.recording, {
+    loom: 'test',
+    build: 'test',
+    dialect: MEANINGS.early.dialect,
+  });
 }

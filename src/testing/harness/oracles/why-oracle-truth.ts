@@ -5,7 +5,7 @@
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { RecordId } from '../../../sim/record-id.ts';
-import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
+import { isPlain, type ClientRequest } from '../../../tikv/client/request.ts';
 import type { EntryContent } from '../../../tikv/raftstore/event.ts';
 import { isOfLoad, type JournalEventOf } from './journal-facts.ts';
 import type { RecordOf } from '../../../sim/judges/record-of.ts';
@@ -225,7 +225,7 @@ export class GroundTruth {
     const lists = { calls: [], backoffs: [], transactions: new Set() };
     const started = { ...open(at), op, client, request, began: Infinity, ...lists };
     this.operations.set(op, started);
-    if (isOfLoad(op) && isRaw(request)) started.began = at;
+    if (isOfLoad(op) && isPlain(request)) started.began = at;
     else if (session.running === null) this.#begin(session, started, at);
     else session.queue.push(started);
   }
@@ -234,7 +234,7 @@ export class GroundTruth {
   #begin(session: Session, op: OracleOp, at: number): void {
     const { request } = op;
     op.began = at;
-    if (isRaw(request) || request.type === 'gc') return;
+    if (isPlain(request) || request.type === 'gc') return;
     if (request.type === 'read' && (request.at !== null || session.startTs === null)) return;
     if (request.type === 'read' && request.read?.type === 'stale') return;
     session.running = op;

@@ -6,7 +6,7 @@ import type { Remote, RemoteSceneStatus } from '../../../browser/protocol/remote
 import { heldLocks } from '../../../projections/topics/transactions/transaction.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { failureWords } from '../../../scenes/scene-run.ts';
-import { isRaw } from '../../../tikv/client/request.ts';
+import { isPlain } from '../../../tikv/client/request.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import {
   isLarge,
@@ -137,7 +137,7 @@ function keysInUse(world: World): Bytes[] {
 /** Whether the record is a command that has nothing to do with transactions. */
 const isUnrelated = ({ event }: JournalRecord): boolean =>
   event.type === 'command/given' &&
-  (event.command.type !== 'request' || isRaw(event.command.request));
+  (event.command.type !== 'request' || isPlain(event.command.request));
 
 function sceneStatus(): RemoteSceneStatus | null {
   const { scene, steps, phase, hasJustEnded, asking, failure } = useScene.getState();

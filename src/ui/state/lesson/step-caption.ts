@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import { isActionOf } from '../../../scenes/step-actions.ts';
 import { mainCommandsOf } from '../../../sim/recording.ts';
-import { isRaw } from '../../../tikv/client/request.ts';
+import { isPlain } from '../../../tikv/client/request.ts';
 import type { UserCommand } from '../../../projections/state/user-commands.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { requestText, commandText } from '../../../projections/topics/commands/command-words.ts';
@@ -17,8 +17,8 @@ import { resolveView } from '../../../projections/pictures/views/names.ts';
 
 /** A step issues all its commands at once, but a client runs its statements one at a time, so later ones must wait. */
 function isQueued(world: World, { command, op }: UserCommand): boolean {
-  if (command.type !== 'request' || isRaw(command.request)) return false;
-  const open = world.clients[command.client]?.open.filter(({ request }) => !isRaw(request)) ?? [];
+  if (command.type !== 'request' || isPlain(command.request)) return false;
+  const open = world.clients[command.client]?.open.filter(({ request }) => !isPlain(request)) ?? [];
   return open.findIndex((each) => each.op === op) > 0;
 }
 

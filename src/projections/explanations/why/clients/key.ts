@@ -7,7 +7,7 @@ import { countWhile } from '../../../../base/sorted.ts';
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { JournalRecord, LoomEvent } from '../../../../sim/record.ts';
 import { outsideCall } from '../../../../tikv/client/outside.ts';
-import { isRaw, type ClientRequest } from '../../../../tikv/client/request.ts';
+import { isPlain, type ClientRequest } from '../../../../tikv/client/request.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../../tikv/raftstore/bootstrap.ts';
@@ -103,7 +103,7 @@ const attemptOn = (
     query,
     'client/op-started',
     ({ event: { request } }) =>
-      isRaw(request) === (space === 'raw') && typeof valueWrittenBy(request, key) === 'string',
+      isPlain(request) === (space === 'raw') && typeof valueWrittenBy(request, key) === 'string',
   );
 
 const surviving = <Each extends Change>(changes: readonly Each[]): Each[] =>

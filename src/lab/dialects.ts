@@ -1,0 +1,60 @@
+// The one table of what each edition and format implies for kinds of keys, waiting and comparisons. Readers apply it,
+// and other code sees only the resulting `Dialect`.
+
+import { t } from '../language/translate.ts';
+import { LIBRARY_DIALECT, type Dialect } from '../projections/state/dialect.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
+import type { KeySpace } from '../tikv/raftstore/key-space.ts';
+
+export const APIS: readonly KeySpace[] = ['raw', 'txn'];
+
+export interface Meanings {
+  readonly dialect: Dialect;
+  /** Whether a script's line, or a lesson's step without `until`, waits for its effect unless the file says otherwise. */
+  readonly waits: boolean;
+  /** Whether a script fails if it ends with a request that it waited for in vain. */
+  readonly needsAnswers: boolean;
+}
+
+export const MEANINGS = {
+  /** Editions 1 to 6, lessons in `loom/1`, experiments and rule exercises. */
+  early: {
+    dialect: { api: 'raw', firstKind: 'raw', convertsSamples: true, readsNumbers: false },
+    waits: false,
+    needsAnswers: false,
+  },
+  /** Edition 7 and later, and lessons in `loom/2`. */
+  current: { dialect: LIBRARY_DIALECT, waits: true, needsAnswers: true },
+} as const satisfies Record<string, Meanings>;
+
+const LAST_EARLY_EDITION = 6;
+
+/** The meanings of a script, program or page address. Whatever names no edition has the newest. */
+export const meaningsOfEdition = (edition: number | null | undefined): Meanings =>
+  (edition ?? NEWEST_EDITION) <= LAST_EARLY_EDITION ? MEANINGS.early : MEANINGS.current;
+
+export interface KeyChoice {
+  /** The `api` that the user named, if any. */
+  readonly api?: KeySpace | null | undefined;
+  /** Whether an empty cluster is transactional, as it is in the page and in a script that uses a transaction. */
+  readonly isTransactional?: boolean;
+}
+
+/** Applies a choice of keys to the meanings. The early meanings leave no choice. */
+export function dialectOf({ dialect }: Meanings, { api, isTransactional }: KeyChoice): Dialect {
+  if (dialect.api !== null) return dialect;
+  return { ...dialect, api: api ?? null, firstKind: api ?? (isTransactional ? 'txn' : 'raw') };
+}
+
+/** Explains why this `api` cannot be used with this edition, or returns null if it can. */
+export function apiProblem(api: unknown, edition: number | null | undefined): string | null {
+  if (api === undefined || api === null) return null;
+  if (!APIS.some((each) => each === api))
+    return t('`{word}` is not a kind of key. Use raw or txn.', { word: String(api) });
+  const fixed = meaningsOfEdition(edition).dialect.api;
+  return fixed === null || fixed === api
+    ? null
+    : t('Edition {edition} always has api raw. Leave out the edition to use api txn.', {
+        edition: edition ?? NEWEST_EDITION,
+      });
+}

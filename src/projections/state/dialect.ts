@@ -1,0 +1,25 @@
+// Defines what console lines, buttons and conditions mean where they could mean several things. `lab/dialects.ts` has
+// the dialect of each edition and format.
+
+import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
+
+export interface Dialect {
+  /**
+   * The kind of key that every plain line means. A name may then exist as both kinds, which are called twins. If null,
+   * a line acts on a key as the kind that it is.
+   */
+  readonly api: KeySpace | null;
+  /** The kind of the first key in an empty cluster. */
+  readonly firstKind: KeySpace;
+  /** Whether a new cluster's sample keys are raw, and become transactional when a button needs that. */
+  readonly convertsSamples: boolean;
+  /** Whether conditions treat a value that spells a number as that number. */
+  readonly readsNumbers: boolean;
+}
+
+export const LIBRARY_DIALECT: Dialect = {
+  api: null,
+  firstKind: 'raw',
+  convertsSamples: false,
+  readsNumbers: true,
+};
