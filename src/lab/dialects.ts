@@ -46,6 +46,10 @@ export function dialectOf({ dialect }: Meanings, { api, isTransactional }: KeyCh
   return { ...dialect, api: api ?? null, firstKind: api ?? (isTransactional ? 'txn' : 'raw') };
 }
 
+/** The dialect of the page, whose address may name an edition and an `api`. */
+export const pageDialect = (edition?: number, api?: KeyChoice['api']): Dialect =>
+  dialectOf(meaningsOfEdition(edition), { api, isTransactional: true });
+
 /** Explains why this `api` cannot be used with this edition, or returns null if it can. */
 export function apiProblem(api: unknown, edition: number | null | undefined): string | null {
   if (api === undefined || api === null) return null;

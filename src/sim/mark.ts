@@ -2,8 +2,8 @@
 // Loom issued it automatically. Marks never reach a node and are not part of the journal's hash.
 
 /**
- * Why Loom issued a command: `sample` writes a sample raw key, `convert` makes those keys transactional, and `setup` is
- * any other hidden preparation for a user's action.
+ * Why Loom issued a command: `sample` writes a raw key that may later convert, as in edition 6 and earlier. `convert`
+ * makes those keys transactional, and `setup` is any other hidden preparation for a user's action.
  */
 export const ROLES = ['sample', 'convert', 'setup'] as const;
 
@@ -63,7 +63,7 @@ export const isUnseen = (marked: Marked): boolean =>
 
 /** Checks whether the run was started from the home screen, which writes the sample keys first. */
 export const opensWithSamples = ([first]: readonly Marked[]): boolean =>
-  first?.mark?.isOpening === true && first.mark.role === 'sample';
+  first?.mark?.isOpening === true && first.mark.role !== 'setup';
 
 /** Returns the index range of the action that includes the command at `index`. `to` is exclusive. */
 export function actionAround(

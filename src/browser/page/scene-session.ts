@@ -2,6 +2,7 @@
 // cluster is paused while it is open. The scene's commands bypass the session that views use, so they can be
 // distinguished from the user's commands.
 
+import { MEANINGS } from '../../lab/dialects.ts';
 import { t } from '../../language/translate.ts';
 import { editionOf, type Scene } from '../../scenes/scene-format.ts';
 import { clusterOf } from '../../scenes/scene-run.ts';
@@ -83,11 +84,13 @@ export function newSceneSession(
       const edition = (target.challenge === null ? addressEdition : undefined) ?? editionOf(target);
       // Pin the engine version, or the thread would upgrade the cluster to the latest one before its first step.
       await call.chooseEdition(String(edition));
+      await call.chooseDialect(MEANINGS.early.dialect);
       return call.import(emptyRecordingOf(target, edition), 'beginning');
     },
     /** Replaces the current cluster with the final state of a run that was recorded elsewhere. */
     async show(run: Recording): Promise<Done> {
       await session.stand();
+      await call.chooseDialect(MEANINGS.early.dialect);
       return call.import(run, 'end');
     },
     /** Prevents alternative histories from branching off before the current time. */

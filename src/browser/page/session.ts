@@ -140,8 +140,8 @@ const defaultHost = (): OpenRequest['host'] =>
     : null;
 
 /**
- * Parses the query string: `edition`, `storage=memory`, and `host=one` or `host=workers`. If no cluster exists yet,
- * `stores`, `clients`, `pds`, `zones`, `seed` and any settings configure the first one.
+ * Parses the query string: `edition`, `api`, `storage=memory`, and `host=one` or `host=workers`. If no cluster exists
+ * yet, `stores`, `clients`, `pds`, `zones`, `seed` and any settings configure the first one.
  */
 function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, 'link'> {
   const integerParam = (name: string, fallback: number) => {
@@ -157,6 +157,7 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
     memory: memory ? t('The page’s address says storage=memory.') : null,
     host: host === 'one' || host === 'workers' ? host : defaultHost(),
     edition: query.get('edition'),
+    api: query.get('api'),
     first: {
       stores: clampedParam('stores', 3, 7),
       clients: clampedParam('clients', zones, 4),

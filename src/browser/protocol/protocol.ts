@@ -6,6 +6,7 @@ import type { NodePlace } from './browser-lab.ts';
 import type { Value } from '../../base/expression.ts';
 import type { Evaluation } from '../../lab/conditions/evaluation.ts';
 import type { ReplicaQuery, ReplicaDisk } from '../../projections/pictures/inside/replica-disk.ts';
+import type { Dialect } from '../../projections/state/dialect.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { ImportAnswer, PageLab } from '../../lab/client/page-api.ts';
 import type { ProgramCall, ProgramProgress } from '../../lab/client/program-calls.ts';
@@ -77,6 +78,8 @@ export interface OpenRequest {
   readonly host: 'one' | 'workers' | null;
   /** The URL's `edition` parameter (the engine version), unparsed. */
   readonly edition?: string | null;
+  /** The URL's `api` parameter (the kind of key that plain lines mean), unparsed. */
+  readonly api?: string | null;
   /** The cluster to create if none exists yet. */
   readonly first: ClusterPlan;
   /** Whether the page begins on a screen that does not show the user's cluster, such as a lesson or a puzzle. */
@@ -114,6 +117,8 @@ export interface ConductorCalls
   begin(request: OpenRequest): { readonly linked: boolean };
   /** Sets the engine version for a lesson's thread, where `begin` is never called. Returns the version now in use. */
   chooseEdition(text: string): number;
+  /** Sets what lines and conditions mean in the clusters that a lesson's thread opens from now on. */
+  chooseDialect(dialect: Dialect): void;
   /** Creates a shareable link to the current time, or to the given point in the past. */
   link(past: Cut | null): LinkMade;
   /** Opens a shared link in a separate cluster, at the linked point in time. */

@@ -113,7 +113,7 @@ test('checkpoints with full queues match the disks, and later work does not modi
     if (isNew) await room.run((around) => startNew(home, freshPlan(busy), around));
     else await room.reopen(busy, home, { prepare: never, flip: never });
     // Check that the checkpoint was used. If it did not match the disks, Loom would fall back to a full replay.
-    expect(news.findLast((each) => each.news === 'reset')?.begin === null).toBe(isNew);
+    expect(news.findLast((each) => each.news === 'reset')?.begin?.records === 0).toBe(isNew);
     const { lab, savepoints } = must(room.running, 'a cluster');
     const point = savepoints.newest;
     const before = structuredClone(point);

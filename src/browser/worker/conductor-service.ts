@@ -3,6 +3,7 @@
 
 import { perLanguage, t } from '../../language/translate.ts';
 import { withoutPlace } from '../../lab/verbs/refusals.ts';
+import { apiProblem, APIS, pageDialect } from '../../lab/dialects.ts';
 import type { NodePlace } from '../protocol/browser-lab.ts';
 import {
   clusterProblem,
@@ -208,10 +209,17 @@ class ConductorService {
           cluster.spawn = request.host === 'one' ? null : this.#spawn;
           if (request.host === 'workers') cluster.mayGather = false;
           cluster.set({ host: cluster.spawn === null ? 'one' : 'workers' });
-          this.#chooseEdition(request.edition ?? null);
+          const edition = this.#chooseEdition(request.edition ?? null);
+          const problem = apiProblem(request.api, edition);
+          if (problem !== null) cluster.notice({ kind: 'link-refused', reason: problem });
+          cluster.dialect = pageDialect(
+            edition,
+            APIS.find((api) => api === request.api),
+          );
           return this.#open(request);
         }),
       chooseEdition: (text) => this.#chooseEdition(text),
+      chooseDialect: (dialect) => void (cluster.dialect = dialect),
       'playground.rejoin': () =>
         this.#enqueueSwitch(async () => void (await this.#follower?.join())),
       'playground.pause': async (on) =>

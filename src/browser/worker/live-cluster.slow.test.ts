@@ -1,5 +1,6 @@
 // Tests that a cluster stored in IndexedDB restarts with disks that match its recording, even after its tab dies.
 
+import { pageDialect } from '../../lab/dialects.ts';
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -37,6 +38,7 @@ function newEnv(records: JournalRecord[] = []): ClusterEnv {
     locks: noLocks,
     spawn: null,
     mayGather: false,
+    dialect: pageDialect(),
     build: 'b1',
     engine: 'e1',
     onRecords: (batch) => void records.push(...batch),

@@ -2,6 +2,7 @@
 // There is one function for each way to start it: new, from a recording, after a reload (restart-cluster.ts), or from the
 // disks alone (from-disks.ts). (determinism.md#reloads-and-crashes)
 
+import type { Dialect } from '../../projections/state/dialect.ts';
 import { must } from '../../base/assert.ts';
 import { clonePlain } from '../../base/plain.ts';
 import { runOpening, type Opening } from '../../lab/sample-data/sample-writes.ts';
@@ -32,6 +33,7 @@ import { WriteAhead } from '../storage/write-ahead.ts';
 export interface ClusterEnv extends Pick<HostsOptions, 'locks' | 'spawn' | 'onDeath'> {
   /** Whether nodes may run together in this thread (host-placement.ts). */
   readonly mayGather: boolean;
+  readonly dialect: Dialect;
   /** Whether a heavy load is running. */
   readonly isHeavy?: () => boolean;
   /** Source fingerprints: `build` covers all of Loom, and `engine` only the code whose state goes into checkpoints. */
@@ -272,7 +274,7 @@ export async function startNew(
   opening: Opening = 'empty',
 ): Promise<LiveCluster> {
   const cluster = await startAtBeginning(databases, plan, environment);
-  await runOpening(cluster.conductor, opening);
+  await runOpening(cluster.conductor, opening, environment.dialect);
   cluster.noteClock(true);
   return cluster;
 }

@@ -217,11 +217,12 @@ export class PlaygroundFollower implements Upstream {
   }
 
   async #begin(
-    { plan }: FeedSegment,
+    { plan, dialect }: FeedSegment,
     rolledOver: PlaygroundConnection['rolledOver'],
   ): Promise<void> {
     const { cluster, open } = this.#options;
     this.#release();
+    cluster.dialect = dialect;
     const done = await open({ format: RECORDING_FORMAT, ...planOf(plan), commands: [], end: null });
     if (!done.ok || cluster.running === null) return this.leave('differs');
     this.#copy = cluster.running;

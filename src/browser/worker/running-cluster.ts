@@ -2,6 +2,7 @@
 // event journal, and closing it has the same effect as closing the tab. (determinism.md#reloads-and-crashes)
 
 import { LabCore, type LinkProgress } from '../../lab/core/lab-core.ts';
+import { pageDialect } from '../../lab/dialects.ts';
 import { mismatchWords } from '../../projections/topics/commands/refusal-words.ts';
 import { isHeavy } from '../../projections/topics/traffic/loads.ts';
 import type { RebaseResult } from '../../sim/rebase.ts';
@@ -82,6 +83,8 @@ export class RunningCluster {
   mayGather = true;
   /** The engine version that new clusters use and that older ones are upgraded to. */
   edition = NEWEST_EDITION;
+  /** What lines and buttons mean in the clusters that open from now on. */
+  dialect = pageDialect();
   running: ActiveCluster | null = null;
   /** Runs the console commands that manage histories. It is shared by every cluster in this thread. */
   historyLines: LabCore['histories'] = null;
@@ -180,7 +183,7 @@ export class RunningCluster {
   /** Like `run`, but does not wait for the invariant checkers to load. Used for the first screen's cluster. */
   async runAtOnce(start: StartCluster, startPlayback?: StartPlayback): Promise<void> {
     const readers = this.newReaders(new Savepoints());
-    this.outbox.reset();
+    this.outbox.reset(readers.lab.world);
     this.#showHistory(readers);
     const live = await start(this.environmentOf(readers));
     readers.lab.attach(live.conductor);
@@ -241,7 +244,8 @@ export class RunningCluster {
       return this.set({ linking });
     };
     const deferredModule = () => must(this.deferred, 'the code for conditions');
-    const lab = new LabCore({ loom, build, onLinking, paced: true }, deferredModule);
+    const { dialect } = this;
+    const lab = new LabCore({ loom, build, dialect, onLinking, paced: true }, deferredModule);
     lab.histories = this.historyLines;
     const judging = new Judging(() => this.deferred && new this.deferred.InvariantMonitor());
     return new Readers(lab, savepoints, judging);
@@ -265,6 +269,7 @@ export class RunningCluster {
     const { lab, judging, savepoints } = readers;
     return {
       ...this.#options,
+      dialect: lab.dialect,
       spawn: this.spawn,
       mayGather: this.mayGather,
       isHeavy: () => isHeavy(lab.world),

@@ -83,7 +83,12 @@ export class TabFeed {
 
   #beginSegment(conductor: Conductor): void {
     const skipped = this.#total - this.#sent;
-    this.#send({ type: 'history', plan: planOf(conductor.recording()), skipped });
+    this.#send({
+      type: 'history',
+      plan: planOf(conductor.recording()),
+      dialect: this.#playground.lab.dialect,
+      skipped,
+    });
     this.#segment = new WeakRef(conductor);
     this.#sent = 0;
     this.#total = conductor.commands.length;

@@ -2,6 +2,7 @@
 // that mirror it. A tab replays the commands in its own copy of the cluster. Tabs pull each batch, so the playground
 // buffers nothing for a slow one.
 
+import type { Dialect } from '../../projections/state/dialect.ts';
 import * as v from 'valibot';
 import type { Command } from '../../sim/command.ts';
 import type { ClusterStart, Recording, TimedCommand } from '../../sim/recording.ts';
@@ -31,6 +32,8 @@ export interface FeedSegment {
   /** The wire protocol calls a segment a `history`. */
   readonly type: 'history';
   readonly plan: ClusterStart;
+  /** What lines mean in the playground's console, and so in the tab's. */
+  readonly dialect: Dialect;
   readonly skipped: number;
 }
 

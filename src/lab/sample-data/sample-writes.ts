@@ -1,6 +1,8 @@
 // Writes a new cluster's sample keys, and runs it up to the state in which the page first shows it.
 
+import type { Dialect } from '../../projections/state/dialect.ts';
 import { Conductor } from '../../sim/conductor.ts';
+import type { Mark } from '../../sim/mark.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { ClusterStart, Recording } from '../../sim/recording.ts';
@@ -11,26 +13,36 @@ import type { Micros } from '../../tikv/ids.ts';
 /** How a new cluster starts out. `empty` stops just before the first election, while the others have a leader and data. */
 export type Opening = 'empty' | 'samples' | 'traffic';
 
-export async function runOpening(conductor: Conductor, opening: Opening): Promise<void> {
+export async function runOpening(
+  conductor: Conductor,
+  opening: Opening,
+  dialect: Dialect,
+): Promise<void> {
   const plan = conductor.recording();
   if (opening === 'empty') return void (await conductor.advance(await openingInstant(plan)));
   const record =
     opening === 'samples' ? firstWrites : (await import('./initial-traffic.ts')).firstTraffic;
-  await replayOn(conductor, await record(plan), {});
+  await replayOn(conductor, await record(plan, dialect), {});
 }
 
-/** The sample keys that a new user sees. They are raw, so that each write is one log entry. */
+/** The sample keys that a new user sees. Each write is one log entry. */
 const FIRST_WRITES = { ann: '100', bob: '70', joe: '30' } as const;
 const ANSWER_TIMEOUT: Micros = 10_000_000;
 /** How long to keep running after the last response, so that every store has applied the write. */
 const SETTLE_TIME: Micros = 600_000;
 
 /** Writes the sample keys in an in-memory cluster, and returns its recording. */
-export async function firstWrites(plan: ClusterStart): Promise<Recording> {
+export async function firstWrites(plan: ClusterStart, dialect: Dialect): Promise<Recording> {
+  const kind = dialect.api ?? (plan.cluster.settings?.['client.raw-keys'] ? 'raw' : 'txn');
   const puts = Object.entries(FIRST_WRITES).map(
-    ([key, value]) => ({ type: 'put', key, value }) as const,
+    ([key, value]) =>
+      ({ type: 'put', key, value, ...(kind === 'txn' && { space: kind }) }) as const,
   );
-  return (await startWithRequests(plan, puts, 'sample')).recording();
+  const mark = {
+    ...(dialect.convertsSamples && ({ role: 'sample' } as const)),
+    isOpening: true,
+  } as const;
+  return (await startWithRequests(plan, puts, mark)).recording();
 }
 
 const startCopy = (
@@ -43,17 +55,14 @@ const startCopy = (
 export async function startWithRequests(
   plan: ClusterStart,
   requests: readonly ClientRequest[],
-  role: 'sample' | 'setup',
+  mark: Mark,
 ): Promise<Conductor> {
   let ended = 0;
   const conductor = await startCopy(plan, (records) => {
     ended += records.filter(({ event }) => event.type === 'client/op-ended').length;
   });
   for (const [i, request] of requests.entries()) {
-    await conductor.give(
-      { type: 'request', client: 'c1', request },
-      { mark: { role, isOpening: true } },
-    );
+    await conductor.give({ type: 'request', client: 'c1', request }, { mark });
     await conductor.advance(conductor.now + ANSWER_TIMEOUT, () => ended > i);
   }
   await conductor.advance(conductor.now + SETTLE_TIME);

@@ -31,7 +31,7 @@ async function labAt(address: string, edition = NEWEST_EDITION): Promise<Cluster
   ]);
   const { bench, seed, stores, clients, ...settings } = Object.fromEntries(pairs);
   const lab = await startInMemory({ seed, edition, cluster: { stores, clients, settings } });
-  await runOpening(lab.conductor, bench ? 'empty' : 'samples');
+  await runOpening(lab.conductor, bench ? 'empty' : 'samples', lab.dialect);
   return lab;
 }
 

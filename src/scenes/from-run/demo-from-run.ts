@@ -72,6 +72,7 @@ async function draftOf(run: LinkedMoment, opening: 'query' | 'link'): Promise<Dr
       await runOpening(
         lab.conductor,
         opensWithSamples(run.recording.commands) ? 'samples' : 'empty',
+        lab.dialect,
       );
     const divergentBefore = divergentLines.size;
     if (await draft.follow()) return draft;

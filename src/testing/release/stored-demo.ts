@@ -24,7 +24,7 @@ export async function openDemo(text: string): Promise<object> {
       ]);
       const { seed, stores, clients, ...settings } = Object.fromEntries(pairs);
       lab = await startInMemory({ seed, edition, cluster: { stores, clients, settings } });
-      await runOpening(lab.conductor, 'samples');
+      await runOpening(lab.conductor, 'samples', lab.dialect);
     },
     run: async (line: string): Promise<object> => accepted(await lab.run(line)),
     wait: (time: string): Promise<object> => demo.run(`wait ${time}`),

@@ -1,6 +1,7 @@
 // Simulates a random user exploring the cluster with buttons, faults, console lines, Undo and reloads, and realistic
 // pauses in between.
 
+import { pageDialect } from '../../../lab/dialects.ts';
 import { below, between, newRng, pick, type Rng } from '../../../base/rng.ts';
 import { runOpening } from '../../../lab/sample-data/sample-writes.ts';
 import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
@@ -40,8 +41,12 @@ export async function playFreely(seed: number): Promise<ClusterLab> {
     withPds(PAGE_SETTINGS, pick(rng, [1, 1, 1, 3])),
     pick(rng, [1, 1, 1, 1, 3]),
   );
-  const lab = await startInMemory({ seed, cluster: { stores: pick(rng, [3, 3, 3, 5]), settings } });
-  await runOpening(lab.conductor, pick(rng, ['samples', 'samples', 'empty'] as const));
+  const lab = await startInMemory({
+    seed,
+    cluster: { stores: pick(rng, [3, 3, 3, 5]), settings },
+    dialect: pageDialect(),
+  });
+  await runOpening(lab.conductor, pick(rng, ['samples', 'samples', 'empty'] as const), lab.dialect);
   for (let turns = between(rng, 3, 9); turns > 0; turns--) {
     await lab.pass(pause(rng));
     await doSomething(lab, rng);

@@ -1,6 +1,6 @@
 // Wraps `startInMemory` with the defaults that most tests need, and runs console lines on the resulting lab.
 
-import { dialectOf, MEANINGS } from '../../../lab/dialects.ts';
+import { MEANINGS, pageDialect } from '../../../lab/dialects.ts';
 import { replayedLab } from '../../../lab/in-memory/memory-histories.ts';
 import { startInMemory, type InMemory } from '../../../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../../../lab/lab.ts';
@@ -25,7 +25,7 @@ export const labOf = (
 /** Starts a lab whose keys are transactional from the start, as they are in the page. */
 export async function txnLabOf(...options: Parameters<typeof labOf>): Promise<ClusterLab> {
   const lab = await labOf(...options);
-  lab.dialect = dialectOf(MEANINGS.current, { isTransactional: true });
+  lab.dialect = pageDialect();
   return lab;
 }
 

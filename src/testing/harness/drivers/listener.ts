@@ -1,5 +1,6 @@
 // Runs a cluster and collects the narrator's headlines, along with any errors that the test oracle finds in them.
 
+import { pageDialect } from '../../../lab/dialects.ts';
 import { firstWrites } from '../../../lab/sample-data/sample-writes.ts';
 import { NEWEST_EDITION } from '../../../tikv/editions.ts';
 import { ClusterLab } from '../../../lab/lab.ts';
@@ -37,7 +38,7 @@ export const narrationText = (narration: TimedNarration | undefined): string =>
 
 /** Replays the initial recording in a new lab, which also forwards its journal records to the oracle. */
 export async function watchedLab(opening: Recording, oracle: NarrationOracle): Promise<ClusterLab> {
-  const lab = new ClusterLab({ loom: 'test', build: 'test', paced: true });
+  const lab = new ClusterLab({ loom: 'test', build: 'test', paced: true, dialect: pageDialect() });
   const onRecords = (records: readonly JournalRecord[]): void => {
     lab.take(records);
     oracle.take(records);
@@ -48,11 +49,14 @@ export async function watchedLab(opening: Recording, oracle: NarrationOracle): P
 
 export async function listener(seed: number): Promise<NarrationListener> {
   const oracle = new NarrationOracle();
-  const opening = await firstWrites({
-    edition: NEWEST_EDITION,
-    seed,
-    cluster: { stores: 3, clients: 1, settings: {} },
-  });
+  const opening = await firstWrites(
+    {
+      edition: NEWEST_EDITION,
+      seed,
+      cluster: { stores: 3, clients: 1, settings: {} },
+    },
+    pageDialect(),
+  );
   const lab = await watchedLab(opening, oracle);
   const problems: string[] = [];
   const hear: NarrationListener['hear'] = async (lines, isDone = ({ pace }) => pace === 'rest') => {

@@ -1,5 +1,7 @@
 // Simulates a new user's first session without a page: the initial cluster, and the tour's button.
 
+import { pageDialect } from '../../../lab/dialects.ts';
+import type { Dialect } from '../../../projections/state/dialect.ts';
 import { must } from '../../../base/assert.ts';
 import { printTry } from '../../../lab/commands/print-try-request.ts';
 import { firstWrites } from '../../../lab/sample-data/sample-writes.ts';
@@ -17,9 +19,15 @@ import { PAGE_SETTINGS } from '../../../tikv/config.ts';
 export async function firstVisit(
   seed: number,
   onRecords: InMemory['onRecords'] = () => undefined,
+  dialect: Dialect = pageDialect(),
 ): Promise<ClusterLab> {
-  const lab = await startInMemory({ seed, cluster: { settings: PAGE_SETTINGS }, onRecords });
-  await replayOn(lab.conductor, await firstWrites(lab.conductor.recording()), {});
+  const lab = await startInMemory({
+    seed,
+    cluster: { settings: PAGE_SETTINGS },
+    dialect,
+    onRecords,
+  });
+  await replayOn(lab.conductor, await firstWrites(lab.conductor.recording(), dialect), {});
   return lab;
 }
 

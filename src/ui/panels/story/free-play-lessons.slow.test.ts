@@ -172,7 +172,7 @@ test(
   SLOW,
   async () => {
     const run = await startInMemory({ seed: 1, cluster: TRAFFIC_CLUSTER });
-    await runOpening(run.conductor, 'traffic');
+    await runOpening(run.conductor, 'traffic', run.dialect);
     await runAll(run, ['wait 8123456us', 'try divide', 'wait 12s', 'try kill', 'wait 9s']);
     const { scene, warnings, lab, text } = await lessonOf(run);
     expect(scene.picture).toBe('load');
