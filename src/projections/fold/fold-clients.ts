@@ -32,6 +32,8 @@ import { creditFor, isFollowed, withRead } from './fold-reads.ts';
 import { stateIn } from '../topics/cluster/replica-state.ts';
 import type { NodeMessage } from '../../tikv/node/message.ts';
 import { readDetailsOf } from '../topics/clients/read-details.ts';
+import { TRANSACTIONS_KEPT } from '../state/mvcc.ts';
+import { lacksTimestamp } from '../topics/transactions/plain-writes.ts';
 
 const leaderNode = (leader: Peer | null): NodeId | null =>
   leader === null ? null : storeNode(leader.storeId);
@@ -114,6 +116,10 @@ function foldAttempt(
   } else {
     const { kind, error, waitMs } = event;
     operation.waiting = { kind, error, since: at, until: at + microsOf(waitMs) };
+    if (kind === 'txnRestart' && operation.writeTs !== undefined) {
+      delete operation.writeTs;
+      operation.restarts = (operation.restarts ?? 0) + 1;
+    }
     if (error.type !== 'unreachable' && error.type !== 'timed-out') return;
     const silent = operation.tries?.findLast(({ store }) => store === error.node);
     if (silent !== undefined)
@@ -151,6 +157,24 @@ function ownOperation(
 export function foldStatement(world: World, node: NodeId, op: number, txnTs: number): void {
   const operation = ownOperation(world, node, (each) => each.op === op);
   if (operation !== undefined) operation.txnTs = txnTs;
+}
+
+/** Follows the attempts of a plain write on a transactional key. Each attempt has a timestamp of its own. */
+export function foldPlainWrite(
+  world: World,
+  _at: Micros,
+  client: NodeId,
+  event: EventOfType<'client/autocommit-begun'>,
+): void {
+  const { op, startTs } = event;
+  const operation = ownOperation(world, client, (each) => each.op === op);
+  if (operation === undefined) return;
+  const { request } = operation;
+  Object.assign(operation, { writeTs: startTs, waiting: null });
+  const writes = own(world, own(world, world, 'transactions'), 'plainWrites');
+  const value = 'value' in request ? request.value : null;
+  if (writes.push({ startTs, client, op, key: event.key, value }) > TRANSACTIONS_KEPT)
+    writes.shift();
 }
 
 function startOperation(
@@ -338,6 +362,9 @@ function isAllAnswered(world: World, { client, tries = [], waiting, pdCall }: Op
   );
 }
 
+const isStartingOver = ({ at }: World, operation: Operation): boolean =>
+  lacksTimestamp(operation) && operation.waiting?.until === at;
+
 /** Attributes a PD call to the open operation most likely to have made it, because the call carries no operation ID. */
 function foldPdCall(world: World, node: NodeId, { id, call }: PdRequest): void {
   if (isRoutineCall(id) || (call.type !== 'tso' && call.type !== 'get-region')) return;
@@ -346,6 +373,7 @@ function foldPdCall(world: World, node: NodeId, { id, call }: PdRequest): void {
   const candidates = open.filter(({ to, pdCall }) => to === null || pdCall !== undefined);
   const caller =
     candidates.find(({ pdCall }) => pdCall?.id === id) ??
+    open.find((each) => wants === 'timestamp' && isStartingOver(world, each)) ??
     open.find((each) => isAllAnswered(world, each)) ??
     candidates.findLast(({ pdCall }) => pdCall === undefined) ??
     candidates.find(({ pdCall, waiting }) => waiting !== null && pdCall?.wants === wants) ??

@@ -8,7 +8,7 @@ import { isPdNode, PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { EventOfType, JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { isSetupOp } from '../state/samples.ts';
-import { foldCall, foldClient, foldLookup, foldServed } from './fold-clients.ts';
+import { foldPlainWrite, foldCall, foldClient, foldLookup, foldServed } from './fold-clients.ts';
 import { foldUserCommand, foldProposed, foldQueued, foldSaved } from './fold-user-commands.ts';
 import { foldDestroyLost, foldDestroyWrite, foldRangeDestroyed } from './fold-destroyed-ranges.ts';
 import {
@@ -383,6 +383,7 @@ const FOLDS: {
     foldClient(world, at, node, event);
     foldTransactions(world, at, node, event);
   },
+  'client/autocommit-begun': foldPlainWrite,
   'client/commit-held': foldTransactions,
   'client/commit-continued': foldTransactions,
   'client/txn-begun': foldTransactions,

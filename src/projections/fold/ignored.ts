@@ -1,6 +1,7 @@
 // Event types that do not change the `World`. The event list and the “Why?” explanations read them from the journal.
 
 export type IgnoredEvent =
+  | 'client/autocommit-ended'
   | 'client/store-avoided'
   | 'mvcc/read-blocked'
   | 'pd/campaign-yielded'
@@ -9,8 +10,6 @@ export type IgnoredEvent =
   | 'pd/slow-store-released'
   | 'pd/split-ids-given'
   | 'pd/split-reported'
-  | 'client/autocommit-begun'
-  | 'client/autocommit-ended'
   | 'raft/append-rejected'
   | 'raft/campaign-refused'
   | 'raft/commit-held'

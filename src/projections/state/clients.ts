@@ -124,6 +124,8 @@ export type HiddenCause =
   | { readonly type: 'lost-lock' | 'lost-write'; readonly key: Bytes; readonly loss: LostEntry }
   /** The operation's Region was in an unsafe recovery. With `hasFailed`, the recovery left it without a leader. */
   | { readonly type: 'recovery'; readonly hasFailed: boolean }
+  /** A plain write on a transactional key never got its timestamp. */
+  | { readonly type: 'no-timestamp' }
   | { readonly type: 'hung-disk'; readonly stores: readonly NodeId[] };
 
 /** An entry lost in an unsafe recovery, and the time of the loss. */
@@ -182,6 +184,10 @@ export interface Operation {
   readonly startedAt: Micros;
   /** The start timestamp of the statement's transaction, once the statement has started running. */
   readonly txnTs?: number;
+  /** The start timestamp of a plain write on a transactional key. It is unset while the write needs one from PD. */
+  readonly writeTs?: number;
+  /** How often such a write has started over after a conflict. */
+  readonly restarts?: number;
   /** Which versions a successful transactional read returned and skipped. */
   readonly reading?: ReadDetails;
   /** The Region and store to which the operation was last sent. */

@@ -261,12 +261,24 @@ export interface DestroyedRows {
   readonly durableAt: Micros | null;
 }
 
+/** One attempt of a put or delete on a transactional key, outside any transaction. */
+export interface PlainWrite {
+  readonly startTs: number;
+  readonly client: NodeId;
+  readonly op: number;
+  readonly key: Bytes;
+  /** Null for a delete. */
+  readonly value: Bytes | null;
+}
+
 export interface Transactions {
   readonly versions: Readonly<Record<NodeId, StoreVersions>>;
   /** Range deletions that a power loss could still undo, oldest first. */
   readonly destroyed: readonly DestroyedRows[];
   /** The recent transactions, oldest first. */
   readonly list: readonly TrackedTxn[];
+  /** The recent plain writes, oldest first. They have no name and no lock, so they are not in `list`. */
+  readonly plainWrites: readonly PlainWrite[];
   /** The recent timestamps that PD has issued, in ascending order. */
   readonly given: readonly IssuedTimestamp[];
   /** The recent transaction events, oldest first. */
@@ -277,6 +289,7 @@ export const newTransactions = (): Transactions => ({
   versions: {},
   destroyed: [],
   list: [],
+  plainWrites: [],
   given: [],
   log: [],
 });

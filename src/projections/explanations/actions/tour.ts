@@ -135,7 +135,7 @@ function lockAct(world: World, transfer: TrackedTxn | undefined, isSettled: bool
   const mayCommit =
     transfer?.committedAt === null &&
     world.at < (transfer.committingAt ?? -Infinity) + COMMIT_DELIVERY_TIME;
-  const isBusy = isRequestOpen(world, 'move') || isRequestOpen(world, 'read');
+  const isBusy = (['move', 'read', 'get'] as const).some((type) => isRequestOpen(world, type));
   if (mayCommit || isBusy || (isCommitted && !isSettled))
     return { act: 'lock', step: watchStep(world, t('Moving the money…')) };
   const step =

@@ -5,7 +5,7 @@ import { rich, t, type TextPart } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { heartbeatDue, operation, storesOf } from '../../topics/cluster/selectors.ts';
-import { isPlain } from '../../../tikv/client/request.ts';
+import { spaceOfRequest } from '../../../tikv/client/request.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
 import { keysNamed } from '../../topics/transactions/stages.ts';
@@ -62,7 +62,7 @@ export function listRecord(list: EventList, world: World, record: JournalRecord)
 function regionsOfOp(world: World, { event }: JournalRecord, op: number): RegionId[] {
   if (event.type !== 'client/op-started')
     return operation(world, op)?.tries?.map(({ region }) => region) ?? [];
-  const space = isPlain(event.request) ? 'raw' : 'txn';
+  const space = spaceOfRequest(event.request);
   const map = mapRegions(world);
   return keysNamed(event.request).flatMap((key) => regionAt(map, boundOf(space, key)) ?? []);
 }

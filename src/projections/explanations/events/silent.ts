@@ -50,7 +50,6 @@ export type SilentEvent =
   | 'pd/store-measured'
   | 'pd/tso-bound-saved'
   | 'pd/tso-given'
-  | 'client/autocommit-begun'
   | 'client/autocommit-ended'
   | 'raft/conf-change-refused'
   | 'raft/conf-changed'

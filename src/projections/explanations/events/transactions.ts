@@ -19,6 +19,10 @@ import {
   type TableLine,
 } from './lines-table.ts';
 import { txnErrorWords } from '../../topics/transactions/progress-words.ts';
+import { plainWriteOf } from '../../topics/transactions/plain-writes.ts';
+import { isAutocommit } from '../../../tikv/client/request.ts';
+import { operation } from '../../topics/cluster/selectors.ts';
+import type { Operation } from '../../state/clients.ts';
 
 export const transactionLines = {
   'client/txn-begun': ({ op, name, startTs }, { world, name: client }) => {
@@ -29,6 +33,13 @@ export const transactionLines = {
       ts: tsWord(world, startTs),
     });
     return operationLine(op, 'answer', parts);
+  },
+  'client/autocommit-begun': ({ op, startTs }, { world, name: client }) => {
+    const parts = rich('{client} got timestamp {ts} for its write', {
+      client,
+      ts: tsWord(world, startTs),
+    });
+    return operationLine(op, 'client', parts);
   },
   'client/read-ts-chosen': ({ op, startTs, readTs }, { world }) => {
     const parts = rich('{txn} got the fresh timestamp {ts} for this read', {
@@ -107,7 +118,7 @@ export const transactionLines = {
     return operationLine(op, 'answer', parts);
   },
   'client/lock-met': (event, site) => {
-    const finder = finderName(site, event.startTs);
+    const finder = finderName(site, event);
     const holder = txnName(site.world, event.lockTs);
     const key = shown(event.key);
     const parts = asksPrimary(site.world)
@@ -124,6 +135,8 @@ export const transactionLines = {
     operationLine(event.op, 'client', settledParts(site, event)),
 
   'txn/prewritten': (event, { world, name: store }) => {
+    // A plain write has the same lines as one on a raw key: its entry is committed, and its client gets the answer.
+    if (plainWriteOf(world, event.startTs) !== null) return null;
     const txn = txnName(world, event.startTs);
     const keys = keysWord(event.keys);
     const parts =
@@ -241,19 +254,25 @@ function rejected(requestOf: (txn: string) => string) {
   return ({ startTs, errors }: Rejected, { world, name: store }: EventContext): TableLine => {
     const [first = '', ...more] = errors.map((error) => txnErrorWords(world, error));
     const reasons = more.reduce((before, next) => t('{before}; {next}', { before, next }), first);
-    const request = requestOf(txnName(world, startTs));
+    const name = txnName(world, startTs);
+    const request = plainWriteOf(world, startTs) === null ? requestOf(name) : name;
     const parts = rich('{store} rejected {request}: {reasons}', { store, request, reasons });
     return clientLine('refused', parts);
   };
 }
 
-/** Names the transaction that ran into a lock, or the client if there is none (a latest-value read or GC). */
-const finderName = ({ world, name }: EventContext, startTs: number): string =>
-  startTs === 0 ? name : txnName(world, startTs);
+type LockEvent = EventOfType<'client/lock-met' | 'client/lock-settled'>;
+
+const isPlainOperation = (found: Operation | null): boolean =>
+  found !== null && isAutocommit(found.request);
+
+/** Names the transaction that ran into a lock, or the client if there is none (a plain request, a `read` or GC). */
+const finderName = ({ world, name }: EventContext, { op, startTs }: LockEvent): string =>
+  startTs === 0 || isPlainOperation(operation(world, op)) ? name : txnName(world, startTs);
 
 function settledParts(site: EventContext, event: EventOfType<'client/lock-settled'>): TextPart[] {
   const { world } = site;
-  const finder = finderName(site, event.startTs);
+  const finder = finderName(site, event);
   const holder = txnName(world, event.lockTs);
   const key = shown(event.key);
   switch (event.status) {

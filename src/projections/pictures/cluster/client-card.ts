@@ -4,7 +4,7 @@ import { clippedToLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import { LOAD_TXN } from '../../../tikv/client/load.ts';
-import { isPlain } from '../../../tikv/client/request.ts';
+import { spaceOfRequest, isPlain } from '../../../tikv/client/request.ts';
 import { SECOND, type Micros, type NodeId } from '../../../tikv/ids.ts';
 import { backOffShort } from '../../topics/clients/failure-words.ts';
 import { operationStatus } from '../../topics/clients/operation-status.ts';
@@ -35,6 +35,7 @@ import {
 } from './txn-work.ts';
 import { isStaleRead, notReadyStore, servedAloneBy } from '../../topics/transactions/staleness.ts';
 import { nameWord } from '../../topics/transactions/txn-words.ts';
+import { lacksTimestamp } from '../../topics/transactions/plain-writes.ts';
 
 const NO_WORK = { startTs: null, steps: [], waits: [], keys: [] } as const;
 /** How long a client's card keeps showing the user's finished request before it switches back to a running workload. */
@@ -87,7 +88,7 @@ function workOf(
 ): ClientWork | null {
   const isUserOp = isUserOpIn(world);
   const userOps = open.filter(isUserOp);
-  // A transaction's statements run in order, but raw requests run concurrently.
+  // A transaction's statements run in order, but plain requests run concurrently.
   const operation =
     userOps.find(({ request }) => !isPlain(request)) ?? userOps.at(-1) ?? ended.findLast(isUserOp);
   const endedAt = operation === undefined ? -Infinity : (operation.endedAt ?? Infinity);
@@ -163,7 +164,7 @@ const waitingStep = (node: NodeId): ClientStep =>
 
 function requestWork(world: World, operation: Operation): ClientWork {
   const { request, client, endedAt } = operation;
-  const space = isPlain(request) ? 'raw' : 'txn';
+  const space = spaceOfRequest(request);
   const work = {
     ...NO_WORK,
     doing: requestCaption(operation),
@@ -171,9 +172,8 @@ function requestWork(world: World, operation: Operation): ClientWork {
     steps: [requestStep(operation)],
   };
   if (endedAt !== null) return work;
-  const lock = isPlain(request)
-    ? undefined
-    : lockWaits(world).find((wait) => wait.client === client);
+  const lock =
+    space === 'raw' ? undefined : lockWaits(world).find((wait) => wait.client === client);
   if (lock !== undefined) {
     const words = t('waits for {txn}’s lock', { txn: nameWord(lock.holder.name) });
     const steps = [clientStep(words, 'blocked', t('waiting'))];
@@ -236,6 +236,12 @@ function requestCaption({ request, endedAt }: Operation): string {
 
 function requestStep(operation: Operation): ClientStep {
   const status = operationStatus(operation);
+  if (status.kind === 'asking-pd' && lacksTimestamp(operation))
+    return clientStep(t('getting a timestamp'), 'running', t('waiting'));
+  if (status.kind === 'retrying' && status.backoff.kind === 'pdRPC' && lacksTimestamp(operation))
+    return clientStep(t('needs a timestamp'), 'blocked', t('waiting'));
+  if (operation.setback?.type === 'no-timestamp')
+    return clientStep(t('got no timestamp'), 'failed', t('failed'));
   switch (status.kind) {
     case 'asking-pd':
       return clientStep(t('waiting for PD'), 'running', t('waiting'));

@@ -14,6 +14,7 @@ import { regionStatus } from '../../topics/status/region-status.ts';
 import { leaderOfKey, regionOfKey } from '../../topics/transactions/key-lookup.ts';
 import { lockedKeys } from '../../topics/transactions/transaction.ts';
 import type { WaitLine } from './parts.ts';
+import { isAutocommit } from '../../../tikv/client/request.ts';
 
 export interface LockWait {
   readonly client: NodeId;
@@ -22,7 +23,7 @@ export interface LockWait {
   readonly place: Pick<WaitLine, 'node' | 'lock'>;
 }
 
-/** Lists all waits for existing locks. A non-transactional read's wait appears only in the lock holder's `met` list. */
+/** Lists all waits for existing locks. Outside a transaction, a wait appears only in the lock holder's `met` list. */
 export function lockWaits(world: World): LockWait[] {
   const { list } = world.transactions;
   // Skip an optimistic prewrite that hit a later transaction's lock, because it fails instead of waiting.
@@ -35,7 +36,9 @@ export function lockWaits(world: World): LockWait[] {
     const readers = holder.met.filter(
       ({ client, op, status }) =>
         (status ?? 'alive') === 'alive' &&
-        world.clients[client]?.open.some((each) => each.op === op && each.request.type === 'read'),
+        world.clients[client]?.open.some(
+          (each) => each.op === op && (each.request.type === 'read' || isAutocommit(each.request)),
+        ),
     );
     const blocked = [...waiters.filter(({ lockTs }) => lockTs === holder.startTs), ...readers];
     return blocked.flatMap(({ client, key }) => {

@@ -10,6 +10,7 @@ import type { RegionId } from '../../../tikv/ids.ts';
 import type { LogEntry } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
+import { shownContent } from '../../topics/raft/shown-content.ts';
 
 const MAX_KEY = 9;
 
@@ -63,9 +64,9 @@ const LABELS: ByType<EntryContent, string, [maxLength: number]> = {
   admin: ({ command }) => ADMIN_COMMANDS[command]?.() ?? command,
 };
 
-/** A label such as `ann = 5`, `lock ann`, `split` or `no-op`. Raw keys and values are clipped to `maxLength`. */
+/** A label such as `ann = 5`, `lock ann`, `split` or `no-op`. A write's key and value are clipped to `maxLength`. */
 export const entryLabel = (content: EntryContent, maxLength: number = MAX_KEY): string =>
-  byType(LABELS, content, maxLength);
+  byType(LABELS, shownContent(content), maxLength);
 
 export const setupLabel = (): string => t('setup');
 

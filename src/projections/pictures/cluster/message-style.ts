@@ -17,6 +17,10 @@ import { clipBytes, keysLabel, entryLabel, setupLabel } from './entry-label.ts';
 import type { MessageStyle, Tone } from './parts.ts';
 import { termSpans } from '../../topics/cluster/selectors.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
+import { shownContent } from '../../topics/raft/shown-content.ts';
+import { isPlainTxnWrite } from '../../topics/transactions/plain-writes.ts';
+import { AUTOCOMMIT_SOURCE } from '../../../tikv/mvcc/write.ts';
+import type { Operation } from '../../state/clients.ts';
 
 /** Whether a message is too routine to label: a heartbeat, empty append, PD report, CheckLeader, or a reply to one. */
 export function isRoutine({ message }: Flight): boolean {
@@ -73,7 +77,7 @@ function simpleStyle(world: World, flight: Flight): MessageStyle | null {
       return txnStyle(message.request);
     case 'kv-response':
     case 'txn-response':
-      return leaderlessStyle(world, flight, message) ?? answerStyle(message);
+      return leaderlessStyle(world, flight, message) ?? answerStyle(world, flight, message);
     default:
       return pdStyle(message);
   }
@@ -112,7 +116,7 @@ function appendStyle(world: World, flight: Flight, { entries }: RaftCoreMessage)
     return styleOf(t('{count, plural, one {# entry} other {# entries}}', { count }), 'replication');
   }
   if (isSetupEntry(world, flight.region ?? 0, entry)) return styleOf(setupLabel());
-  const { content } = entry;
+  const content = shownContent(entry.content);
   if (content.type === 'put') return pairStyle(content);
   const locks = content.type === 'txn' && (content.does === 'prewrite' || content.does === 'lock');
   return styleOf(entryLabel(content), locks ? 'lock' : 'replication');
@@ -134,6 +138,11 @@ function requestKeys(request: TxnRequest): readonly string[] {
 function txnStyle(request: TxnRequest): MessageStyle {
   const keys = requestKeys(request);
   const named = keys.length === 0 ? '' : keysLabel(keys);
+  if (request.type === 'prewrite' && request.txnSource === AUTOCOMMIT_SOURCE) {
+    const [write] = request.mutations;
+    if (write?.op === 'Put') return pairStyle({ key: write.key, value: write.value ?? '' });
+    return styleOf(t('delete {keys}', { keys: named }), 'replication');
+  }
   if (request.type === 'prewrite' && request.tryOnePc)
     return styleOf(t('commit {keys}', { keys: named }), 'replication');
   if (request.type === 'check-secondary-locks') return styleOf(t('ask {keys}', { keys: named }));
@@ -168,7 +177,18 @@ function leaderlessStyle(
   return styleOf(wasLeading ? t('can’t write now') : t('I know no leader'), 'fault');
 }
 
-function answerStyle(message: KvResponse | TxnKvResponse): MessageStyle | null {
+/** Whether the response answers a call that a plain write on a transactional key made. */
+function answersPlainWrite({ clients }: World, { to }: Flight, call: number): boolean {
+  const made = ({ calls }: Operation): boolean => calls.includes(call);
+  const operation = clients[to]?.open.find(made) ?? clients[to]?.ended.findLast(made);
+  return operation !== undefined && isPlainTxnWrite(operation.request);
+}
+
+function answerStyle(
+  world: World,
+  flight: Flight,
+  message: KvResponse | TxnKvResponse,
+): MessageStyle | null {
   const error = responseErrorOf(message);
   if (error !== null || !message.result.ok)
     return styleOf(REFUSALS[error ?? '']?.() ?? t('refused'), 'fault');
@@ -186,6 +206,7 @@ function answerStyle(message: KvResponse | TxnKvResponse): MessageStyle | null {
     case 'raw-batch-put':
       return styleOf(t('written'), 'commit');
     case 'prewrite':
+      if (answersPlainWrite(world, flight, message.id)) return styleOf(t('written'), 'commit');
       return response.onePcCommitTs === 0
         ? styleOf(t('locked'), 'lock')
         : styleOf(t('committed'), 'commit');

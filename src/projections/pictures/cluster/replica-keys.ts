@@ -244,7 +244,7 @@ function replicaKeyInSpace(world: World, replica: Replica, name: MapKey, now: Mi
     isJustCommitted(world, store, row, now);
   const undone = undoneOn(world, replica)[space].get(key);
   // If a newer write has replaced the undone one, show the newer write instead.
-  const isReplaced = isFresh && space === 'raw' && row.changedAt >= (undone?.at ?? 0);
+  const isReplaced = isFresh && undone?.isTruncated && row.changedAt >= undone.at;
   if (undone !== undefined && now < undone.at + FRESH_FOR && undone.value !== value && !isReplaced)
     return { state: 'undone', value, next: undone.value };
   return { state: value === null ? 'absent' : isFresh ? 'committed' : 'applied', value };
@@ -265,6 +265,8 @@ function isJustCommitted(world: World, store: NodeId, row: StoredRow, now: Micro
       writesIn(content).findLast(([each]) => each === key)?.[1] === row.value
     );
   const { startTs, commitTs } = row.writes.find(isVersion)!;
+  if (content?.type === 'txn' && content.plain && isSetupEntry(world, first!.region.id, first!))
+    return false;
   if (
     !(content?.type === 'txn' && content.startTs === startTs) &&
     !unfinishedTxns(world).has(startTs)

@@ -6,7 +6,12 @@ import { countWhile } from '../../../base/sorted.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { isAlive } from '../../topics/cluster/selectors.ts';
 import type { MapKey } from '../../topics/pd/ordered-map.ts';
-import { entriesAfter, loggedWrites, type LoggedWrite } from '../../topics/raft/logged-writes.ts';
+import {
+  loggedPlainWrites,
+  entriesAfter,
+  loggedWrites,
+  type LoggedWrite,
+} from '../../topics/raft/logged-writes.ts';
 import { isVersion, newestValue, type KeyVersions } from '../../state/mvcc.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { AppliedEntry } from '../../state/recovery.ts';
@@ -116,7 +121,7 @@ type BySpace<Item> = Readonly<Record<MapKey['space'], ReadonlyMap<Bytes, Item>>>
 /** The newest write to each key that is in the replica's log but not yet applied. */
 export const pendingOn = forEachUntilChange((world, replica: Replica): BySpace<LoggedWrite> => {
   const entries = entriesAfter(world, replica, replica.applied);
-  const txn = new Map<Bytes, LoggedWrite>();
+  const txn = loggedPlainWrites(entries);
   for (const entry of entries) {
     const { content } = entry;
     if (content.type !== 'txn' || content.does !== 'prewrite') continue;
@@ -124,7 +129,8 @@ export const pendingOn = forEachUntilChange((world, replica: Replica): BySpace<L
     const owner = world.transactions.list.findLast(({ startTs }) => startTs === content.startTs);
     const keys = new Set(content.keys);
     for (const [key, value] of owner?.buffer ?? [])
-      if (keys.has(key)) txn.set(key, { value, entry });
+      if (keys.has(key) && (txn.get(key)?.entry.index ?? 0) < entry.index)
+        txn.set(key, { value, entry });
   }
   return { raw: loggedWrites(world, replica, entries), txn };
 });
@@ -132,6 +138,8 @@ export const pendingOn = forEachUntilChange((world, replica: Replica): BySpace<L
 export interface Undone {
   readonly value: Bytes | null;
   readonly at: Micros;
+  /** The write was truncated from the log, and not rolled back. */
+  readonly isTruncated?: true;
 }
 
 const rolledBackOn = forEachUntilChange((world, store: NodeId) => {
@@ -149,12 +157,15 @@ const rolledBackOn = forEachUntilChange((world, store: NodeId) => {
   return undone;
 });
 
-/** The raw writes last truncated from the replica's log, and the prewrites that its store recently rolled back. */
+/** The plain writes last truncated from the replica's log, and the prewrites that its store recently rolled back. */
 export const undoneOn = forEachUntilChange((world, replica: Replica): BySpace<Undone> => {
   const { store, log } = replica;
-  const raw = new Map<Bytes, Undone>();
-  if (!isAlive(world, store)) return { raw, txn: raw };
+  if (!isAlive(world, store)) return { raw: new Map(), txn: new Map() };
   const { entries = [], at = 0 } = log.removed ?? {};
-  for (const [key, { value }] of loggedWrites(world, replica, entries)) raw.set(key, { value, at });
-  return { raw, txn: rolledBackOn(world, store) };
+  const truncated = (writes: ReadonlyMap<Bytes, LoggedWrite>): [Bytes, Undone][] =>
+    [...writes].map(([key, { value }]) => [key, { value, at, isTruncated: true }]);
+  return {
+    raw: new Map(truncated(loggedWrites(world, replica, entries))),
+    txn: new Map([...truncated(loggedPlainWrites(entries)), ...rolledBackOn(world, store)]),
+  };
 });

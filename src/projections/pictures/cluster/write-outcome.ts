@@ -32,7 +32,7 @@ export function writeOutcomeOf(
   const areServing = [replica, leader].every(({ store }) => canServe(world, store));
   if (!areServing || !canTalk(world, replica.store, leader.store)) return null;
   // Committing a prewrite entry only places a lock, so it does not decide the key's value.
-  if (content.type === 'txn' && !keyState.lock) return null;
+  if (content.type === 'txn' && content.does === 'prewrite' && !keyState.lock) return null;
   // Check the leader's value, because a committed entry can still be rejected on apply or overwritten by a later one.
   const { value, lock, state } = replicaKey(world, leader, keyState, world.at);
   if (state === 'not-kept' || value === null || lock) return null;

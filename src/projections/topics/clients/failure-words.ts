@@ -33,6 +33,8 @@ export function hiddenCauseStatement(cause: HiddenCause): string {
       return cause.hasFailed
         ? t('Its Region has lost its majority, and the unsafe recovery did not finish')
         : t('Its Region has lost its majority, and an unsafe recovery is under way');
+    case 'no-timestamp':
+      return t('A write needs a timestamp from PD');
     case 'hung-disk':
       return t(
         '{count, plural, one {The disk of {stores} hangs} other {The disks of {stores} hang}}',

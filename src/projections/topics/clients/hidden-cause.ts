@@ -2,7 +2,11 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { CallError } from '../../../tikv/client/failure.ts';
-import { isPlain, type ClientOutcome, type ClientRequest } from '../../../tikv/client/request.ts';
+import {
+  spaceOfRequest,
+  type ClientOutcome,
+  type ClientRequest,
+} from '../../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { boundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import { canElect } from '../../../tikv/raftstore/recovery.ts';
@@ -15,6 +19,7 @@ import type { World } from '../../state/world.ts';
 import { canDecide, isAlive, leaderOf, votingReplicas } from '../cluster/selectors.ts';
 import { canTalk } from '../cluster/reach.ts';
 import { txnOf } from '../transactions/transaction.ts';
+import { lacksTimestamp } from '../transactions/plain-writes.ts';
 
 /** Returns the hidden cause of an outcome, if any. `world` is the state when the operation ends. */
 export function hiddenCauseOf(
@@ -33,6 +38,8 @@ export function hiddenCauseOf(
     case 'no-account':
       return lostWriteOf(world, 'txn', [why.key]);
     case 'gave-up':
+      // After a conflict, the write may also give up before it has asked PD again.
+      if (lacksTimestamp(operation) && why.last.type !== 'refused') return { type: 'no-timestamp' };
       return blockingCauseOf(world, operation, why.last);
     case 'timed-out':
       return blockingCauseOf(world, operation, why);
@@ -101,7 +108,7 @@ function hungDisks(world: World, region: RegionId): NodeId[] {
 
 function lostRead(world: World, request: ClientRequest): HiddenCause | null {
   if (world.recovery.losses.length === 0) return null;
-  const space = isPlain(request) ? 'raw' : 'txn';
+  const space = spaceOfRequest(request);
   switch (request.type) {
     case 'get':
     case 'txn-get':

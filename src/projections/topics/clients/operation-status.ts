@@ -3,6 +3,7 @@
 import type { ClientOutcome } from '../../../tikv/client/request.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { Operation } from '../../state/clients.ts';
+import { lacksTimestamp } from '../transactions/plain-writes.ts';
 
 type Outcome<Status> = Extract<ClientOutcome, { readonly status: Status }>;
 
@@ -26,6 +27,7 @@ export function operationStatus(operation: Operation): OperationStatus {
   if (outcome !== null) return { kind: 'unknown', outcome };
   if (abandoned) return { kind: 'abandoned' };
   if (waiting !== null) return { kind: 'retrying', backoff: waiting };
+  if (lacksTimestamp(operation)) return { kind: 'asking-pd', wants: 'timestamp' };
   if (to !== null && pdCall === undefined) return { kind: 'waiting', store: to };
   return { kind: 'asking-pd', wants: pdCall?.wants ?? 'region' };
 }

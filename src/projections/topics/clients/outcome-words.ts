@@ -5,6 +5,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { rich, t, type TextPart } from '../../../language/translate.ts';
 import {
   isPlain,
+  spaceOfRequest,
   type ClientOutcome,
   type ClientRequest,
   type ClientResult,
@@ -152,7 +153,7 @@ function unseenNote(request: ClientRequest, unseen: readonly UnseenPair[]): stri
   if (count === 0) return null;
   const keys = unseen.map(([key]) => key);
   const pairs = pairsWords(unseen);
-  if (isPlain(request))
+  if (spaceOfRequest(request) === 'raw')
     return t(
       'Transactions wrote {pairs}; raw reads do not see {count, plural, one {it. To see it} other {them. To see them}}, type: {line}',
       { pairs, count, line: consoleLine('read', keys) },
@@ -164,7 +165,7 @@ function unseenNote(request: ClientRequest, unseen: readonly UnseenPair[]): stri
   const line = consoleLine(count > 1 ? 'scan' : 'get', keys.slice(0, 1));
   return statements(
     rawNote,
-    request.type === 'read' || request.type === 'move'
+    isPlain(request) || request.type === 'read' || request.type === 'move'
       ? t('To see {count, plural, one {it} other {them}}: {line}', { count, line })
       : t('To see {count, plural, one {it} other {them}}, commit first, then: {line}', {
           count,

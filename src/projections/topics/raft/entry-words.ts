@@ -11,6 +11,7 @@ import { shown } from '../../state/format.ts';
 import { keyRangeWords } from '../clients/request-words.ts';
 import { STATE_WORDS } from './entry-state-words.ts';
 import { txnEntryWords } from '../transactions/progress-words.ts';
+import { shownContent } from './shown-content.ts';
 
 const CONTENTS: ByType<EntryContent, string, [world: World]> = {
   empty: () =>
@@ -28,7 +29,7 @@ const CONTENTS: ByType<EntryContent, string, [world: World]> = {
 
 /** Describes an entry's content, such as `put ann = 43`. */
 export const contentWords = (world: World, content: EntryContent): string =>
-  byType(CONTENTS, content, world);
+  byType(CONTENTS, shownContent(content), world);
 
 /** Returns `applied`, `committed`, `on disk`, `in memory`, or the reason why the entry is missing. */
 export function entryStateWords(world: World, replica: Replica, index: number): string {

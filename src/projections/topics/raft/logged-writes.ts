@@ -1,4 +1,4 @@
-// Computes the effect of a replica's log entries on raw keys.
+// Computes the effect of a replica's log entries on raw keys, and the plain writes among them on transactional keys.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import { boundsOf } from '../../../tikv/raftstore/key-space.ts';
@@ -22,7 +22,16 @@ export function entriesAfter(world: StableWorld, replica: Replica, index: number
   return entries.slice(offsetAfter(index), offsetAfter(lastIndexOf(world, replica)));
 }
 
-/** Returns the final value of each key that these entries write. */
+/** Returns the final value of each transactional key that these entries put or delete outside a transaction. */
+export const loggedPlainWrites = (entries: readonly LogEntry[]): Map<Bytes, LoggedWrite> =>
+  new Map(
+    entries.flatMap((entry) => {
+      const plain = entry.content.type === 'txn' ? entry.content.plain : undefined;
+      return plain === undefined ? [] : [[plain.key, { value: plain.value, entry }] as const];
+    }),
+  );
+
+/** Returns the final value of each raw key that these entries write. */
 export function loggedWrites(
   world: StableWorld,
   { store }: Replica,

@@ -12,7 +12,8 @@ export function isSetupEntry(
   { index, term, content }: Omit<LogEntry, 'digest'>,
 ): boolean {
   // Match transactions by name, because their secondary keys are committed after the client operation has ended.
-  if (content.type === 'txn') return txnOf(world, content.startTs)?.name === SETUP_TXN;
+  if (content.type === 'txn' && content.plain === undefined)
+    return txnOf(world, content.startTs)?.name === SETUP_TXN;
   return world.samples.setupEntries.some(
     (entry) => entry.index === index && entry.term === term && entry.region === region,
   );

@@ -7,6 +7,8 @@ import { replicasOf } from '../cluster/selectors.ts';
 import type { LogEntry, Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { entryState } from './entry-state.ts';
+import { shownContent } from './shown-content.ts';
+import { pairsIn } from '../transactions/key-lookup.ts';
 
 export interface RecentWrite {
   readonly key: Bytes;
@@ -22,7 +24,8 @@ type HasEntry = 'yes' | 'open' | 'memory';
 export function recentWrites(world: World, region: RegionId, limit: number): RecentWrite[] {
   const found = new Map<Bytes, RecentWrite & { entry: { index: number; term: number } }>();
   for (const { log } of replicasOf(world, region))
-    for (const { index, term, content } of log.entries) {
+    for (const { index, term, content: logged } of log.entries) {
+      const content = shownContent(logged);
       if (content.type !== 'put') continue;
       const { key, value } = content;
       const { entry } = found.get(key) ?? { entry: { index: 0, term: 0 } };
@@ -30,7 +33,7 @@ export function recentWrites(world: World, region: RegionId, limit: number): Rec
         found.set(key, { key, value, entry: { index, term } });
     }
   const logged = [...found.values()].toSorted((a, b) => a.entry.index - b.entry.index);
-  const older = (world.regions[region]?.data ?? [])
+  const older = pairsIn(world, region)
     .filter(([key]) => !found.has(key))
     .map(([key, value]) => ({ key, value, entry: null }));
   return [...older, ...logged].slice(-limit);

@@ -5,7 +5,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { encodeKey } from '../../../tikv/mvcc/key.ts';
 import { boundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
-import { versionsOn, type KeyVersions } from '../../state/mvcc.ts';
+import { newestValue, versionsOn, type KeyVersions } from '../../state/mvcc.ts';
 import { leaderOf } from '../cluster/selectors.ts';
 import { mapRegions, regionAt } from '../cluster/region-map.ts';
 import { untilChange } from '../../state/until-change.ts';
@@ -67,6 +67,15 @@ function findVersions(world: StableWorld, only: RegionId | null): KeyVersions[] 
     }
   return [...found.values()].toSorted((a, b) => (a.key < b.key ? -1 : 1));
 }
+
+/** Returns a Region's keys of both kinds, with their newest values. */
+export const pairsIn = (world: World, region: RegionId): (readonly [Bytes, Bytes])[] => [
+  ...(world.regions[region]?.data ?? []),
+  ...versionsNow(world, region).flatMap((versions) => {
+    const value = newestValue(versions);
+    return value === null ? [] : [[versions.key, value] as const];
+  }),
+];
 
 /** Returns every key that has data on some store, keyed by its encoded form. */
 export function heldKeys(

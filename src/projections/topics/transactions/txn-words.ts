@@ -7,6 +7,7 @@ import { txnOf } from './transaction.ts';
 import { ordinalOf } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { listed, shown } from '../../state/format.ts';
+import { plainWriteOf } from './plain-writes.ts';
 
 /** Returns the timestamp's sequence number among those that PD has issued, such as `412`, or the raw value if unknown. */
 export const tsWord = (world: World, ts: PlainTs): string =>
@@ -24,6 +25,12 @@ export function nameWord(name: string): string {
 export const txnLabel = (world: World, startTs: PlainTs): string =>
   nameWord(txnOf(world, startTs)?.name ?? tsWord(world, startTs));
 
-/** Returns `A`, or `transaction 412` if the name is unknown. */
-export const txnName = (world: World, startTs: PlainTs): string =>
-  nameWord(txnOf(world, startTs)?.name ?? t('transaction {txn}', { txn: tsWord(world, startTs) }));
+/** Returns `A`, `c1’s write` for a plain write, or `transaction 412` if the name is unknown. */
+export function txnName(world: World, startTs: PlainTs): string {
+  const txn = txnOf(world, startTs);
+  if (txn !== null) return nameWord(txn.name);
+  const client = plainWriteOf(world, startTs)?.client;
+  return client === undefined
+    ? t('transaction {txn}', { txn: tsWord(world, startTs) })
+    : t('{client}’s write', { client });
+}
