@@ -40,6 +40,7 @@ const FIGURE_SUBJECTS: readonly (readonly [Figure, readonly Subject[]])[] = [
     'logs',
     [
       'calm',
+      'timestamp',
       'sending',
       'copying',
       'returning',

@@ -38,6 +38,8 @@ import { zoneNames, zoneOf } from '../../topics/cluster/zone.ts';
 import { abandonOffer, cutOffer, readerOffer, snapshotOffer, tieOffer } from './staged-offers.ts';
 import { stepOffer } from './step-offer.ts';
 import { zoneOffer } from './zone-offer.ts';
+import { pdLeader } from '../../topics/cluster/pd-group.ts';
+import { needsTimestampWords } from '../../topics/pd/pd-group-words.ts';
 
 export function offerOf(world: World, tryRequest: TryRequest): ActionOffer {
   switch (tryRequest.type) {
@@ -95,6 +97,7 @@ function writeOffer(world: World, restartsStores: boolean): ActionOffer {
   if (client === undefined) return unavailable(noFreeClient());
   const space = kindToCreate(world);
   const pair = { key: freeNames(world).next().value, value: BALANCE };
+  if (space === 'txn' && pdLeader(world) === null) return unavailable(needsTimestampWords(world));
   const obstacle = writeObstacle(world, client, space, [pair.key]);
   if (obstacle !== null) return unavailable(obstacle);
   const isExplicit = space === 'txn' && world.dialect.convertsSamples;

@@ -28,6 +28,7 @@ import {
 } from '../../topics/status/region-status.ts';
 import { asSentence } from '../../topics/wording/line.ts';
 import { narrating, type Claim, type Narration } from './narration.ts';
+import { plainKind } from '../actions/key-kinds.ts';
 
 interface RegionProblems {
   /** The Regions that have no majority. */
@@ -190,7 +191,7 @@ export function pdOutage(world: World): Narration | null {
       )
     : narrateAs(
         missingVoterSentence(world, [PD_NODE]),
-        t(
+        plainKind(world, null) === 'txn' ? t('Clients can still read keys whose Region they know, but a write needs a timestamp from PD.') : t(
           'Regions work without PD, but no transaction can begin, and clients can’t look up a Region.',
         ),
       );

@@ -33,7 +33,7 @@ import { isSound, isLeaderless } from './cluster-problems.ts';
  */
 export function leftLockStory(world: World, at: Micros, clientOp: Operation): Story | null {
   const { op, request, outcome, endedAt, reading } = clientOp;
-  const isRead = ['read', 'txn-get', 'txn-scan'].includes(request.type);
+  const isRead = ['read', 'get', 'scan', 'txn-get', 'txn-scan'].includes(request.type);
   if (!isRead && (endedAt === null || clientOp.txnTs === undefined || 'stepwise' in request))
     return null;
   if (endedAt === null ? isLeaderless(world, clientOp.region) : outcome?.status !== 'ok')

@@ -20,6 +20,7 @@ type ClusterKind = 'starting' | 'calm' | 'broken' | 'data-lost' | 'stopped' | 'f
 type FaultKind = 'leader-out' | 'electing' | 'taken-over' | 'store-out' | 'returning' | 'back';
 type SetbackKind = 'tied' | 'stranded' | 'discarded' | 'retrying' | 'lock-met' | 'lock-settled';
 type RequestKind =
+  | 'timestamp'
   | 'sending'
   | 'copying'
   | 'written'

@@ -1,7 +1,7 @@
 // Narrates a client's request up to its response. A request in a transaction is narrated as part of that transaction.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import { isPlain } from '../../../tikv/client/request.ts';
+import { isAutocommit, spaceOfRequest, isPlain } from '../../../tikv/client/request.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { callErrorWords } from '../../topics/clients/failure-words.ts';
@@ -40,6 +40,9 @@ import { operationOfCommand } from '../../topics/clients/step-requests.ts';
 import { withLostWrite } from './lost-writes.ts';
 import { newestItem, type ActivityItem } from '../../state/activity.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
+import { lacksTimestamp } from '../../topics/transactions/plain-writes.ts';
+import { type Replica } from '../../state/raft.ts';
+import { narrateHeldUpWrite } from './held-up-writes.ts';
 
 export function requestStory(world: World, at: Micros, issued: UserCommand): Story | null {
   const clientOp = operationOfCommand(world, issued);
@@ -189,6 +192,8 @@ function narratePending(
 ): Narration {
   const { client, request, waiting, startedAt, pdCall } = clientOp;
   const pace = waiting === null ? 'watch' : 'wait';
+  const heldUp = narrateHeldUpWrite(world, clientOp);
+  if (heldUp !== null) return heldUp;
   const outage = pdCall === undefined ? null : pdOutage(world);
   if (outage !== null) return { ...outage, pace: 'wait' };
   if (request.type !== 'put') {
@@ -207,7 +212,7 @@ function narratePending(
       return leaderAwaited(world, region, what);
     return narrating('asking', pace)(what, then);
   }
-  const region = regionAt(mapRegions(world), boundOf('raw', request.key)) ?? 0;
+  const region = regionAt(mapRegions(world), boundOf(spaceOfRequest(request), request.key)) ?? 0;
   if (isLeaderless(world, region))
     return leaderAwaited(world, region, t('The write waits for a leader.'));
   const leader = leaderOf(world, region);
@@ -215,7 +220,7 @@ function narratePending(
     ({ from, to, message }) => (from === client || to === client) && !isBackground(message),
   );
   // If none of the client's messages is in flight, the store that it last called (`to`) has not answered.
-  const awaitedStore = hasMessages ? null : clientOp.to;
+  const awaitedStore = hasMessages || lacksTimestamp(clientOp) ? null : clientOp.to;
   if (
     awaitedStore !== null &&
     awaitedStore !== leader?.store &&
@@ -248,11 +253,35 @@ function narratePending(
             'The leader has added the write to its log, the list of all changes. Each store saves that log on its own disk.',
           ),
         )
-      : narrating('sending', pace)(
-          t('{key} is on its way to the leader.', { key }),
-          t('It comes from {client}, a client program. Every write goes to the leader first.', {
-            client,
-          }),
-        );
+      : narrateSending(clientOp, key, leader);
   return clientBlocked(world, client, [region]) ?? withFaultNote(world, startedAt, narration);
+}
+
+/** Narrates a write that no leader has added to its log yet. */
+function narrateSending(clientOp: Operation, key: string, leader: Replica | null): Narration {
+  const { client, request, waiting, to } = clientOp;
+  const pace = waiting === null ? 'watch' : 'wait';
+  if (leader !== null && to !== null && to !== leader.store && !lacksTimestamp(clientOp)) {
+    const { store, region } = leader;
+    return narrating('sending', pace, [{ type: 'leads', store, region }])(
+      t('{client} is looking for the leader.', { client }),
+      t('It sent {key} to {store}, but only {leader}, the leader, takes writes.', {
+        key,
+        store: nodeName(to),
+        leader: nodeName(store),
+      }),
+    );
+  }
+  // One sentence covers the timestamp and the trip, because the first screen does not draw PD yet.
+  if (isAutocommit(request))
+    return narrating(lacksTimestamp(clientOp) ? 'timestamp' : 'sending', pace)(
+      t('{client} sends {key} to the leader.', { client, key }),
+      t('{client}, a client program, first gets a timestamp for it. Every write goes to the leader.', { client }),
+    );
+  return narrating('sending', pace)(
+    t('{key} is on its way to the leader.', { key }),
+    t('It comes from {client}, a client program. Every write goes to the leader first.', {
+      client,
+    }),
+  );
 }

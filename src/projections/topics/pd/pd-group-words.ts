@@ -62,6 +62,11 @@ export const needsPdWords = (world: StableWorld): string =>
     ? t('This needs PD, which has no leader.')
     : t('This needs PD, which is not running.');
 
+export const needsTimestampWords = (world: StableWorld): string =>
+  isPdGroup(world)
+    ? t('A write needs a timestamp from PD, which has no leader.')
+    : t('A write needs a timestamp from PD, which is not running.');
+
 type MemberState = MemberRole | Exclude<NodeStatus, 'up'>;
 
 /** Returns a PD member's role if it is running, and otherwise its node status. */

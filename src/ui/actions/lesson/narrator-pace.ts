@@ -15,9 +15,12 @@ import { hasJustActed } from '../act-in-past.ts';
 import { isDefaultSpeed } from './lesson-speed.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import type { Narration } from '../../../projections/explanations/narrator/narration.ts';
+import { visibleNodesOf } from '../../../projections/pictures/cluster/visible-nodes.ts';
 
 /** These speeds are in virtual time per real second. A message takes about 30 ms. */
 const MESSAGE_SPEED: Micros = 70_000;
+/** The speed while a write gets its timestamp from a PD that is not drawn. Any slower, the picture would seem stuck. */
+const UNSEEN_SPEED: Micros = 250_000;
 const WAIT_SPEED: Micros = 900_000;
 const FASTEST: Micros = 2_000_000;
 
@@ -50,6 +53,7 @@ export function partsFor(current: Narration, from: Micros, until: Micros): Repla
 
 /** The speed for a sentence that has been on the screen for `shownMs`. */
 export function speedFor(world: World, current: Narration, shownMs: number): Micros {
+  if (current.kind === 'timestamp' && visibleNodesOf(world) !== 'all') return UNSEEN_SPEED;
   const readMs = readingMs(current);
   if (shownMs < readMs) return Math.round((WHILE_READING * 1000) / readMs);
   const isMoving =
