@@ -14,16 +14,18 @@ import { scanRun, type RunScan } from '../experiments/odds/work/scan-run.ts';
 import { commas } from '../projections/state/format.ts';
 import { textOfParts } from '../projections/topics/wording/line.ts';
 import { ExitError, readOptions, usageError } from './exit-error.ts';
+import { SCRIPT_OPTIONS, type ScriptFlags } from './script-options.ts';
 import { say, wholeNumber, withPlainSpaces } from './program.ts';
 import { TerminalProgress } from './progress.ts';
 import { playQuietly } from './run.ts';
 import { jobCount, withThreads } from './threads.ts';
 import { ensureWritable, writeOut } from './write-file.ts';
 
-export const ODDS_USAGE = `loom odds FILE|LINK --outcome EXPR [--runs N] [--csv FILE] [--svg FILE] [--jobs N] [--in-order]
+export const ODDS_USAGE = `loom odds FILE|LINK --outcome EXPR [--runs N] [--csv FILE] [--svg FILE] [--jobs N]
+          [--api raw|txn] [--manual-time] [--in-order]
 
   FILE|LINK    a recording, a script or a link, as for loom run
-  --in-order   lets each line of a script take effect before the next
+  --api, --manual-time and --in-order work as in loom run.
   --outcome E  a condition that counts if it holds at the run’s end, such as "leader('r1') == 's2'",
                or one of split-vote, elected, failed-op and broken-rule
   --runs N     continues each moment N times (${USUAL_RUNS}, or fewer if the run is long)
@@ -39,7 +41,7 @@ const OPTIONS = {
   svg: { type: 'string' },
   save: { type: 'string' },
   jobs: { type: 'string' },
-  'in-order': { type: 'boolean' },
+  ...SCRIPT_OPTIONS,
 } as const;
 
 function checkedRuns(runs: number, scan?: RunScan): number {
@@ -48,8 +50,8 @@ function checkedRuns(runs: number, scan?: RunScan): number {
   return runs;
 }
 
-async function scanFile(name: string, outcome: string, isInOrder?: boolean): Promise<RunScan> {
-  const lab = await playQuietly(name, isInOrder);
+async function scanFile(name: string, outcome: string, flags: ScriptFlags): Promise<RunScan> {
+  const lab = await playQuietly(name, flags);
   const scanned = await scanRun({ recording: lab.conductor.recording(), outcome });
   if (!scanned.ok) throw usageError(`${name}, --outcome ${outcome}: ${scanned.reason}`);
   return scanned.survey;
@@ -98,7 +100,7 @@ export async function oddsCommand(args: string[]): Promise<void> {
   const runs =
     options.runs === undefined ? null : checkedRuns(wholeNumber('runs', options.runs, 1));
   const jobs = jobCount(options.jobs);
-  const scan = await scanFile(name, outcome, options['in-order']);
+  const scan = await scanFile(name, outcome, options);
   ensureWritable(csv, svg, save);
   const odds = await searchWithProgress(scan, checkedRuns(runs ?? usualRuns(scan), scan), jobs);
   if (csv !== undefined) writeOut(csv, oddsCsv(odds));

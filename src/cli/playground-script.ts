@@ -20,7 +20,7 @@ export class PlaygroundScript {
   async run(console: Pick<PlaygroundConsole, 'run' | 'names'>): Promise<void> {
     for (const line of this.#script.lines) {
       this.#line = line;
-      const refusal = await console.run(line.text, this.#script.isInOrder);
+      const refusal = await console.run(line.text, this.#script.waits);
       this.#line = null;
       if (refusal === null) continue;
       this.#hasFailed = true;

@@ -20,6 +20,7 @@ import { Playground } from './playground/playground.ts';
 import { PD_PORT } from './playground/ports.ts';
 import { say, wholeNumber } from './program.ts';
 import { readRules, readSeed, readTextOrExit } from './run.ts';
+import { SCRIPT_OPTIONS, scriptChoices, type ScriptFlags } from './script-options.ts';
 import { ensureWritable } from './write-file.ts';
 
 const text = { type: 'string' } as const;
@@ -29,7 +30,7 @@ const OPTIONS = {
   host: { type: 'string', default: '127.0.0.1' },
   'gc-life-time': { type: 'string', default: `${GC_LIFE_TIME_MS}ms` },
   'no-page': { type: 'boolean' },
-  'in-order': { type: 'boolean' },
+  ...SCRIPT_OPTIONS,
   stores: text,
   pds: text,
   seed: text,
@@ -43,10 +44,10 @@ const PORT_MAX = 65_535;
 /** The page's port when PD uses its default port. */
 const PAGE_PORT = 4173;
 
-function readScriptFile(file: string | undefined): Script {
+function readScriptFile(file: string | undefined, flags: ScriptFlags): Script {
   if (file === '-')
     throw usageError('--script needs a file. Standard input is the console already.');
-  const read = readScript(file === undefined ? '' : readTextOrExit(file));
+  const read = readScript(file === undefined ? '' : readTextOrExit(file), scriptChoices(flags));
   if (!read.ok) throw usageError(`${file}: ${read.reason}`);
   if (file !== undefined) for (const warning of read.script.warnings) say(warning);
   return read.script;
@@ -61,9 +62,10 @@ function readPlan(args: string[]) {
   const gcLifeTime = durationOf(options['gc-life-time']) ?? 0;
   if (gcLifeTime < 1_000_000)
     throw usageError('--gc-life-time must be a time of at least 1s, such as 30s or 10m.');
-  if (options['in-order'] === true && options.script === undefined)
-    throw usageError('--in-order is for scripts. Add --script FILE.');
-  const script = readScriptFile(options.script);
+  const timing = (['manual-time', 'in-order'] as const).find((flag) => options[flag]);
+  if (timing !== undefined && options.script === undefined)
+    throw usageError(`--${timing} is for scripts. Add --script FILE.`);
+  const script = readScriptFile(options.script, options);
   const settings = { ...PLAYGROUND_SETTINGS, ...script.cluster.settings };
   for (const setting of options.set ?? []) rejectProblem(setSetting(settings, setting));
   const pds = options.pds === undefined ? undefined : wholeNumber('pds', options.pds);
@@ -87,7 +89,8 @@ function readPlan(args: string[]) {
     gcLifeTime,
     save,
     ...(script.edition !== null && { edition: script.edition }),
-    script: { ...script, isInOrder: script.isInOrder || options['in-order'] === true },
+    dialect: script.dialect,
+    script,
     hasPage: !options['no-page'],
   };
 }

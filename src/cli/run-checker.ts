@@ -7,10 +7,20 @@ import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import { OperationHistory, operationHistoryText } from '../sim/judges/operation-history.ts';
 import { checkLinearizableInSteps } from '../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { clock, plural } from '../projections/state/format.ts';
+import type { OperationEntry } from '../sim/judges/operation-entry.ts';
+import { clock, plural, shown } from '../projections/state/format.ts';
 
 const CLIENT_FAULT_HINT =
   'Your program can be the cause. As in TiKV, stores trust a client to follow the transaction protocol. See “When a program fails a safety check” in the manual’s page on the playground.';
+
+const KEYS_NAMED = 5;
+
+function skippedLine(skipped: readonly OperationEntry[]): string {
+  const keys = [...new Set(skipped.flatMap((entry) => ('to' in entry ? [] : shown(entry.key))))];
+  const named = keys.length > KEYS_NAMED ? [...keys.slice(0, KEYS_NAMED), '…'] : keys;
+  const names = named.length === 0 ? '' : ` (${named.join(', ')})`;
+  return `  skipped ${plural(skipped.length, 'operation')} on keys that a transaction or delete-range also writes${names}`;
+}
 
 /** Checks one journal, record by record. */
 export class RunChecker {
@@ -59,9 +69,10 @@ export class RunChecker {
     const entries = this.#operationHistory.entries();
     const linearizability = yield* checkLinearizableInSteps(entries, { fromEmpty });
     const operations = plural(entries.length, 'operation');
-    // An empty history may mean that the run had only transactions, which are not checked for linearizability.
-    if (entries.length === 0)
-      lines.push('history no raw reads or writes, so there is nothing to check');
+    const skipped = this.#operationHistory.skipped();
+    if (entries.length === 0 && skipped.length > 0) lines.push('history nothing to check');
+    else if (entries.length === 0)
+      lines.push('history no reads or writes outside transactions, so there is nothing to check');
     else if (linearizability.verdict === 'violated')
       lines.push(`history ${operations}: ${linearizability.text}`);
     else if (linearizability.verdict === 'undecided')
@@ -69,6 +80,7 @@ export class RunChecker {
         `history ${operations}: undecided, because there are too many possible orders to try`,
       );
     else lines.push(`history ${operations}: linearizable`);
+    if (skipped.length > 0) lines.push(skippedLine(skipped));
     const broken = holding < verdicts.length || linearizability.verdict === 'violated';
     return { lines, broken };
   }

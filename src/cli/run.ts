@@ -38,9 +38,11 @@ import { runSummaryOf } from './run-summary.ts';
 import { historiesInMemory } from '../lab/in-memory/memory-histories.ts';
 import { TerminalProgress } from './progress.ts';
 import { readScript, setSetting, type Script } from '../lab/recording/script.ts';
-import { orderAdvice, stopRemedies } from '../lab/script-runs/script-advice.ts';
-import { runLines, type RanLine } from '../lab/script-runs/script-run.ts';
+import { syntaxRemedies } from '../lab/script-runs/script-advice.ts';
+import { ScriptRun } from '../lab/script-runs/script-run.ts';
 import { ExitError, readOptions, rejectProblem, usageError } from './exit-error.ts';
+import { SCRIPT_OPTIONS, scriptChoices, type ScriptFlags } from './script-options.ts';
+import { apiProblem, dialectOf, meaningsOfEdition } from '../lab/dialects.ts';
 import { withPlainSpaces } from './program.ts';
 import { readLimited } from './read-file.ts';
 import { ensureWritable, openForWriting, writeOut } from './write-file.ts';
@@ -48,14 +50,16 @@ import { ensureWritable, openForWriting, writeOut } from './write-file.ts';
 export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE]] [--history FILE] [--trace FILE]
                    [--seed N] [--set name=value] [--without N] [--commands] [--save FILE] [--quiet]
                    [--edition N] [--perfetto FILE] [--mermaid FILE [--range A..B]] [--demo FILE]
-                   [--lesson FILE] [--in-order]
+                   [--lesson FILE] [--api raw|txn] [--manual-time] [--in-order]
 
   FILE          a recording (JSON, as the page saves it) or a script: console lines, after
-                in-order, edition N, stores N, clients N, pds N, seed N and set NAME VALUE.
+                stores N, clients N, pds N, seed N, set NAME VALUE, edition N, api KIND and
+                manual-time. Each line waits for its effect, unless it ends in &.
                 With - the file comes from standard input.
   LINK          a link to a moment, as Share copies it, in quotes
-  --in-order    waits until the cluster is ready, and lets each line of a script take effect before
-                the next, unless it ends in &
+  --api KIND    makes every plain line mean raw keys, or transactional ones
+  --manual-time moves time only at a script’s wait lines, for exact races
+  --in-order    lets lines wait although the script says manual-time, or names edition 1 to 6
   --expect E    what must be true in the end, such as "leaders('r1').length == 1"; else the exit code is 1.
                 May be given more than once.
   --break RULES breaks rules on every node from the start, such as M03,raft/vote-log
@@ -91,12 +95,12 @@ const OPTIONS = {
   perfetto: text,
   demo: text,
   lesson: text,
-  'in-order': { type: 'boolean' },
+  ...SCRIPT_OPTIONS,
   quiet: { type: 'boolean' },
   commands: { type: 'boolean' },
 } as const;
 
-type Plan = ReturnType<typeof readPlan>;
+type Plan = Omit<ReturnType<typeof readPlan>, 'in-order'> & Pick<ScriptFlags, 'in-order'>;
 
 function readPlan(args: readonly string[]) {
   const options = readOptions(args, OPTIONS, RUN_USAGE, 'The file is missing.');
@@ -106,7 +110,8 @@ function readPlan(args: readonly string[]) {
   const without = options.without === undefined ? null : readWithout(options.without);
   const edition = readEditionOption(options.edition);
   const broken = (options.break ?? []).flatMap(readRules);
-  return { ...options, settings, seed, edition, without, broken };
+  const choices = { ...scriptChoices(options), edition };
+  return { ...options, settings, seed, edition, choices, without, broken };
 }
 
 /** Parses the value of `--edition`. Returns null if the option is not given. */
@@ -184,7 +189,8 @@ const changedRecording = (recording: Recording, plan: Plan): Recording => ({
 const underlined = (text: string, from: number, to: number): string =>
   `\n${text}\n${' '.repeat(from)}${'^'.repeat(Math.max(1, to - from))}`;
 
-async function runScript(script: Script, plan: Plan, readers: RunReaders): Promise<void> {
+/** Runs a script. Returns why it fails for lack of an answer, or null if it does not. */
+async function runScript(script: Script, plan: Plan, readers: RunReaders): Promise<string | null> {
   const { lab } = readers;
   let line = 0;
   const onRecords: RunReaders['onRecords'] = (records) => {
@@ -197,15 +203,13 @@ async function runScript(script: Script, plan: Plan, readers: RunReaders): Promi
   const { edition } = lab;
   lab.attach(await Conductor.start({ edition, seed, cluster, hosts: memoryHosts(), onRecords }));
   warn(script.warnings);
-  const changed = { ...script, seed, cluster };
-  const finishedLines: RanLine[] = [];
-  for await (const each of runLines(lab, changed, ({ number }) => (line = number))) {
-    finishedLines.push(each);
+  const run = new ScriptRun(lab, script);
+  for await (const each of run.lines(({ number }) => (line = number))) {
     const { number, text, at, answer, warnings } = each;
     if (!answer.ok) {
       const excerpt = answer.from === null ? '' : underlined(text, answer.from, answer.to ?? 0);
       const reason = `Line ${number}, at ${clock(lab.conductor.now)}: ${answer.reason}${excerpt}`;
-      throw new ExitError(1, [reason, ...(await stopRemedies(lab, changed, each))].join('\n'));
+      throw new ExitError(1, [reason, ...syntaxRemedies(script, each, lab.names())].join('\n'));
     }
     warn(warnings);
     const { printer } = readers;
@@ -228,7 +232,9 @@ async function runScript(script: Script, plan: Plan, readers: RunReaders): Promi
     } else say(`${time}  ${answer.kind === 'text' ? answer.text : text.trim()}`);
     for (const effect of printer.news(lab)) say(effect);
   }
-  warn(await orderAdvice(lab, changed, finishedLines));
+  const unanswered = await run.finish();
+  for (const effect of readers.printer?.news(lab) ?? []) say(effect);
+  return unanswered;
 }
 
 /** Replays a recording, and returns notices about any differences from the original run. */
@@ -323,43 +329,55 @@ const SUBCOMMAND_FOR: ReadonlyMap<string, string> = new Map([
 
 function readSource(plan: Plan): Source {
   const source = readNamed(plan);
-  if (plan['in-order'] !== true) return source;
-  if ('script' in source) return { script: { ...source.script, isInOrder: true } };
-  throw usageError('--in-order is for scripts. A recording already has a time for each command.');
+  if ('script' in source) return source;
+  if (plan['in-order'] === true)
+    throw usageError('--in-order is for scripts. A recording already has a time for each command.');
+  rejectProblem(apiProblem(plan.choices.api, plan.edition ?? source.recording.edition));
+  return source;
 }
 
-function readNamed({ name, edition }: Plan): Source {
+function readNamed({ name, choices }: Plan): Source {
   const link = linkOf(name);
   if (link !== null) return link;
   const text = readTextOrExit(name);
   const subcommand = SUBCOMMAND_FOR.get(/^format: *["']?([a-z-]+)\//m.exec(text)?.[1] ?? '');
   if (subcommand !== undefined)
     throw usageError(`${name} is not a script or a recording. Use loom ${subcommand} for it.`);
-  const read = /^\s*\{/.test(text) ? readRecording(text) : readScript(text, edition);
+  const read = /^\s*\{/.test(text) ? readRecording(text) : readScript(text, choices);
   if (!read.ok) throw usageError(`${name}: ${read.reason}`);
   return read;
 }
 
-/** Creates a simulation that parses console lines according to the script's engine version. */
-function labFor(source: Source, options: Pick<LabOptions, 'onLinking'> = {}): ClusterLab {
+/** Creates a lab that reads lines and conditions as the script's or the recording's edition does. */
+function labFor(
+  source: Source,
+  plan: Plan,
+  options: Pick<LabOptions, 'onLinking'> = {},
+): ClusterLab {
   const edition = ('script' in source ? source.script.edition : null) ?? NEWEST_EDITION;
-  return new ClusterLab({ ...options, loom: 'lab', build: __BUILD_ID__, edition });
+  const dialect =
+    'script' in source
+      ? source.script.dialect
+      : dialectOf(meaningsOfEdition(plan.edition ?? source.recording.edition), plan.choices);
+  return new ClusterLab({ ...options, loom: 'lab', build: __BUILD_ID__, edition, dialect });
 }
 
 /** Returns the recording for `--commands` and `--without`. A script has to be run first to produce one. */
 async function recordingOf(source: Source, plan: Plan): Promise<Recording> {
   if ('recording' in source) return changedRecording(source.recording, plan);
-  const lab = labFor(source);
+  const lab = labFor(source, plan);
   await runScript(source.script, plan, new RunReaders(lab, { trace: null, quiet: true }));
   return lab.conductor.recording();
 }
 
-/** Runs a script or recording, and returns notices about any differences from the recorded run. */
-async function runSource(
-  source: Source,
-  plan: Plan,
-  readers: RunReaders,
-): Promise<readonly string[]> {
+interface RunEnd {
+  /** Any differences from the recorded run. */
+  readonly notices: readonly string[];
+  /** Set if a script ended without an answer that it waited for. */
+  readonly unanswered?: string | null;
+}
+
+async function runSource(source: Source, plan: Plan, readers: RunReaders): Promise<RunEnd> {
   if (plan.without !== null) {
     const { lines, yours, other } = await runWithout(
       await recordingOf(source, plan),
@@ -368,11 +386,10 @@ async function runSource(
     );
     for (const line of lines) say(line);
     await runRecording(other.rebased, { ...plan, quiet: true }, readers);
-    return 'recording' in source ? divergenceLines(source, yours.rebased) : [];
+    return { notices: 'recording' in source ? divergenceLines(source, yours.rebased) : [] };
   }
-  if ('recording' in source) return runRecording(source, plan, readers);
-  await runScript(source.script, plan, readers);
-  return [];
+  if ('recording' in source) return { notices: await runRecording(source, plan, readers) };
+  return { notices: [], unanswered: await runScript(source.script, plan, readers) };
 }
 
 async function writeDemo(file: string, lab: ClusterLab): Promise<void> {
@@ -405,11 +422,11 @@ export async function runFile(args: readonly string[]): Promise<void> {
   const onLinking = async (linking: LinkProgress | null) => {
     if (linking !== null) showReplayed(linking.done, linking.of);
   };
-  const lab = labFor(source, { onLinking });
+  const lab = labFor(source, plan, { onLinking });
   const openExports = () => new Exports(plan);
   const readers = new RunReaders(lab, { trace, quiet: plan.quiet === true, openExports });
   try {
-    const notices = await runSource(source, plan, readers);
+    const { notices, unanswered } = await runSource(source, plan, readers);
     if (save !== undefined) writeOut(save, `${lab.export()}\n`);
     if (history !== undefined) writeOut(history, readers.checker.operationHistory());
     const isFine = printResult(readers);
@@ -421,7 +438,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
     if (demo !== undefined) await writeDemo(demo, lab);
     if (lesson !== undefined) await writeLesson(lesson, lab);
     const isMet = checkExpectations(lab, plan.expect ?? []);
-    if (!isFine || !isMet) throw new ExitError(1, '');
+    if (!isFine || !isMet || unanswered) throw new ExitError(1, unanswered ?? '');
   } finally {
     progress.clear();
     readers.exports?.end();
@@ -430,11 +447,17 @@ export async function runFile(args: readonly string[]): Promise<void> {
 }
 
 /** Plays a script, a recording or a link silently, for another subcommand. */
-export async function playQuietly(name: string, isInOrder = false): Promise<ClusterLab> {
-  const plan = { ...readPlan(['--quiet', '--', name]), 'in-order': isInOrder };
+export async function playQuietly(name: string, flags: ScriptFlags = {}): Promise<ClusterLab> {
+  const plan = {
+    ...readPlan(['--quiet', '--', name]),
+    'in-order': flags['in-order'],
+    choices: { ...scriptChoices(flags), edition: null },
+  };
   const source = readSource(plan);
-  const readers = new RunReaders(labFor(source), { trace: null, quiet: true });
-  for (const notice of await runSource(source, plan, readers)) say(notice);
+  const readers = new RunReaders(labFor(source, plan), { trace: null, quiet: true });
+  const { notices, unanswered } = await runSource(source, plan, readers);
+  for (const notice of notices) say(notice);
+  if (unanswered) warn([unanswered]);
   progress.clear();
   return readers.lab;
 }

@@ -9,15 +9,17 @@ import { shrink, SHRINK_LIMIT } from '../storm/shrink/shrink.ts';
 import { recordingEnd } from '../storm/shrink/edits.ts';
 import { reproductionText } from '../storm/shrink/reproduction-words.ts';
 import { ExitError, readOptions } from './exit-error.ts';
+import { SCRIPT_OPTIONS } from './script-options.ts';
 import { say, wholeNumber } from './program.ts';
 import { TerminalProgress } from './progress.ts';
 import { evaluateExpectation, playQuietly } from './run.ts';
 import { ensureWritable, writeOut } from './write-file.ts';
 
-export const SHRINK_USAGE = `loom shrink FILE|LINK [--expect EXPR] [--save FILE] [--runs N] [--in-order]
+export const SHRINK_USAGE = `loom shrink FILE|LINK [--expect EXPR] [--save FILE] [--runs N]
+            [--api raw|txn] [--manual-time] [--in-order]
 
   FILE|LINK    a recording, a script or a link, as for loom run
-  --in-order   lets each line of a script take effect before the next
+  --api, --manual-time and --in-order work as in loom run.
   --expect E   what must stay true at the end, such as "region('r1').term >= 8". May be given more than once.
                Without it, the first safety check that the run fails must still fail.
   --save FILE  writes the short recording to FILE
@@ -27,7 +29,7 @@ const OPTIONS = {
   expect: { type: 'string', multiple: true },
   save: { type: 'string' },
   runs: { type: 'string' },
-  'in-order': { type: 'boolean' },
+  ...SCRIPT_OPTIONS,
 } as const;
 
 function checkTrue(lab: ClusterLab, text: string): void {
@@ -46,7 +48,7 @@ export async function shrinkFile(args: string[]): Promise<void> {
   const options = readOptions(args, OPTIONS, SHRINK_USAGE, 'The file is missing.');
   const { name, expect = [], save, runs } = options;
   const limit = runs === undefined ? {} : { runs: wholeNumber('runs', runs), records: Infinity };
-  const lab = await playQuietly(name, options['in-order']);
+  const lab = await playQuietly(name, options);
   ensureWritable(save);
   for (const text of expect) checkTrue(lab, text);
   const original = lab.conductor.recording();

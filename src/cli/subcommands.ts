@@ -47,7 +47,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     summary: 'Runs a cluster for TiKV’s own clients, and a page that shows their requests.',
     usage: `loom playground [--port N] [--host H] [--stores N] [--pds N] [--seed N] [--set name=value]
                 [--break RULE] [--script FILE] [--save FILE] [--gc-life-time TIME] [--no-page]
-                [--in-order]
+                [--api raw|txn] [--manual-time] [--in-order]
 
   --port N          PD’s port (2379); with 0, every port is a free one
   --host H          the address to listen on (127.0.0.1); TiKV’s protocol has no login here
@@ -57,7 +57,9 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   --set n=v         changes a setting, such as --set network.latency=20
   --break RULES     breaks rules on every node from the start, such as M03,raft/vote-log
   --script FILE     runs console lines from FILE once the cluster is ready; wait takes real time
-  --in-order        lets each line of that script take effect before the next, unless it ends in &
+  --api KIND        makes every plain console line mean raw keys, or transactional ones
+  --manual-time     lets the script go on without waiting for elections, splits and the like
+  --in-order        lets it wait although it says manual-time, or names edition 1 to 6
   --save FILE       writes a recording to FILE at the end, and earlier segments beside it
   --gc-life-time T  how long old versions stay readable (2m)
   --no-page         serves no page

@@ -16,7 +16,7 @@ import { isTrue } from '../base/expression-interpreter.ts';
 import { runLoom, SUBCOMMANDS } from '../cli/subcommands.ts';
 import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../lab/lab.ts';
-import { runLines } from '../lab/script-runs/script-run.ts';
+import { ScriptRun } from '../lab/script-runs/script-run.ts';
 import { readScript } from '../lab/recording/script.ts';
 import { examplesOf, type Example } from '../testing/manual.ts';
 
@@ -61,10 +61,12 @@ class PageRun {
     const read = readScript(code);
     if (!read.ok) throw new Error(read.reason);
     this.#lab = await startInMemory(read.script);
-    for await (const { text, answer } of runLines(this.#lab, read.script)) {
+    const run = new ScriptRun(this.#lab, read.script);
+    for await (const { text, answer } of run.lines()) {
       if (!answer.ok) throw new Error(`${text}: ${answer.reason}`);
       if (answer.kind === 'text') this.#printed += `${answer.text}\n`;
     }
+    expect(await run.finish()).toBeNull();
   }
 
   #conditions(code: string): void {

@@ -3,6 +3,7 @@
 
 import type { Client } from '../lab/client/client.ts';
 import type { Evaluation } from '../lab/conditions/evaluation.ts';
+import { apiProblem, dialectOf, meaningsOfEdition } from '../lab/dialects.ts';
 import { startInMemory as start } from '../lab/in-memory/in-memory.ts';
 import {
   clusterShapeProblem,
@@ -63,6 +64,11 @@ export interface StartOptions {
   readonly seed?: number;
   /** The version of the engine and console language, starting at 1. Defaults to the newest. */
   readonly edition?: number;
+  /**
+   * The kind of keys that every plain line, such as `put a 1`, means. By default, a line acts on a key as the kind that
+   * it is, and new keys are raw until a transaction writes.
+   */
+  readonly api?: 'raw' | 'txn';
   /** Defaults to three stores, one client, one PD member (`pds` may be 1, 3 or 5) and Loom's default settings. */
   readonly cluster?: Partial<Pick<ClusterConfig, 'stores' | 'clients' | 'settings'>> & {
     readonly pds?: number;
@@ -81,7 +87,10 @@ const CLIENT = Symbol('client');
 export async function startInMemory(options: StartOptions = {}): Promise<Lab> {
   const problem = optionsProblem(options);
   if (problem !== null) throw new TypeError(problem);
-  const lab = await start(options);
+  const lab = await start({
+    ...options,
+    dialect: dialectOf(meaningsOfEdition(options.edition), options),
+  });
   const program = programOn(lab);
   const { run, until, step, client } = program;
   const idle = lab.idle.bind(lab);
@@ -96,6 +105,7 @@ function optionsProblem(options: StartOptions): string | null {
   const {
     seed = 1,
     edition = NEWEST_EDITION,
+    api,
     cluster = {},
     onRecords = () => {},
     ...others
@@ -108,6 +118,7 @@ function optionsProblem(options: StartOptions): string | null {
   return (
     seedProblem(seed) ??
     editionProblem(edition) ??
+    apiProblem(api, edition) ??
     pdsProblem(pds) ??
     clusterShapeProblem({ stores: 1, clients: 1, settings: {}, ...rest })
   );

@@ -1,8 +1,8 @@
-// Tests what each line of an `in-order` script waits for, and when Loom suggests that option for other scripts.
+// Tests what each line of a script waits for, and what Loom says if it waits in vain.
 import { expect, test } from 'vitest';
 import { recordingOfScript } from './script-recording.ts';
 import { startInMemory } from '../lab/in-memory/in-memory.ts';
-import { runLines } from '../lab/script-runs/script-run.ts';
+import { ScriptRun } from '../lab/script-runs/script-run.ts';
 import { readScript } from '../lab/recording/script.ts';
 
 const textOf = (lines: string): string => lines.replaceAll('; ', '\n');
@@ -35,19 +35,17 @@ test.each([
   ['kill s1; kill s2; get a &; lag s3 50ms', '!op(1).ended && now < 12000'],
   [LOCKED, '!op(4).ended && settled()'],
   [`${LOCKED}; commit`, 'op(4).ended'],
-])('in order, `%s` ends with %s', async (lines, condition) => {
+])('`%s` ends with %s', async (lines, condition) => {
   for (const seed of [1, 2, 3]) {
-    const read = readScript(textOf(`in-order; seed ${seed}; ${lines}`));
+    const read = readScript(textOf(`seed ${seed}; ${lines}`));
     if (!read.ok) throw new Error(read.reason);
     const lab = await startInMemory(read.script);
-    for await (const { answer, warnings } of runLines(lab, read.script))
+    for await (const { answer, warnings } of new ScriptRun(lab, read.script).lines())
       expect(answer.ok ? warnings : answer.reason).toEqual([]);
     const found = lab.evaluate(condition);
     expect(found.ok && found.value, JSON.stringify(found)).toBe(true);
   }
 });
-
-const SCHEDULE = 'clients 2; wait 3s; begin; put x 6; commit; c2: begin; c2: get x; wait 3s';
 
 async function messagesFor(lines: string): Promise<string> {
   const made = await recordingOfScript(textOf(lines));
@@ -55,30 +53,15 @@ async function messagesFor(lines: string): Promise<string> {
 }
 
 test.each([
-  ['put a 1; kill leader; get a', ['in-order']],
-  ['put a 1; get a', ['in-order']],
-  ['split m', ['in-order']],
-  [SCHEDULE, ['in-order']],
-  [`in-order; ${SCHEDULE}`, []],
-  [SCHEDULE.replace('get x', 'get y'), []],
-  [SCHEDULE.replace('get x', 'get x &'), []],
-  ['begin; put a 1; get a; commit; wait 5s', []],
-  ['wait 3s; kill s1; kill s2; get a', []],
-  ['kil s1', []],
-  ['campaign s1 r9', []],
-  ['wait until {false} within 1ms', []],
-  ['history --x', ['edition 1']],
+  ['history --x', ['edition 1', 'edition 1']],
   ['edition 2; history --x', []],
+  ['kil s1', []],
 ])('`%s` gets the suggestions %j', async (lines, remedies) => {
-  expect([...new Set((await messagesFor(lines)).match(/in-order|edition \d/g))]).toEqual(remedies);
+  expect((await messagesFor(lines)).match(/edition \d/g) ?? []).toEqual(remedies);
 });
 
 test('a line that cannot take effect says why, and holds up no later line', async () => {
-  expect(await messagesFor('in-order; pause pd1; begin; kill s1')).toMatch(
-    /^Line 3: This line did not take effect within 30\.0.s.*PD.*&\.$/,
+  expect(await messagesFor('pause pd1; begin; kill s1')).toMatch(
+    /^Line 2: This line did not take effect within 30\.0.s.*PD.*&\./,
   );
-});
-
-test.each(['put a 1; in-order', 'in-order false; put a 1'])('`%s` is refused', async (lines) => {
-  expect(await messagesFor(lines)).toContain('Write in-order alone on a line');
 });

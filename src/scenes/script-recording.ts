@@ -2,8 +2,8 @@
 
 import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import { orderAdvice, stopRemedies } from '../lab/script-runs/script-advice.ts';
-import { runLines, type RanLine } from '../lab/script-runs/script-run.ts';
+import { syntaxRemedies } from '../lab/script-runs/script-advice.ts';
+import { ScriptRun, type RanLine } from '../lab/script-runs/script-run.ts';
 import { readScript } from '../lab/recording/script.ts';
 import { t } from '../language/translate.ts';
 
@@ -16,7 +16,7 @@ export async function recordingOfScript(
 ): Promise<Read<{ readonly recording: string; readonly notes: readonly string[] }>> {
   const read = readScript(text);
   if (!read.ok) return read;
-  const { edition, seed, cluster, lines, warnings } = read.script;
+  const { edition, seed, cluster, dialect, lines, warnings } = read.script;
   if (lines.length === 0)
     return refuse(t('This is neither a recording nor a script with commands.'));
   let isLong = false;
@@ -24,6 +24,7 @@ export async function recordingOfScript(
     edition,
     seed,
     cluster,
+    dialect,
     onRecords: (records) => {
       isLong ||= (records.at(-1)?.at ?? 0) > SCRIPT_TIME_MAX;
       // Throwing aborts the run. The user sees `tooLongWords` instead of this message.
@@ -34,19 +35,21 @@ export async function recordingOfScript(
   let number = 1;
   const errorAtLine = (reason: string): string =>
     t('Line {line} of the script: {reason}', { line: number, reason });
+  const run = new ScriptRun(lab, read.script);
+  let unanswered: string | null = null;
   try {
-    for await (const line of runLines(lab, read.script, (next) => (number = next.number)))
-      ran.push(line);
+    for await (const line of run.lines((next) => (number = next.number))) ran.push(line);
+    if (ran.at(-1)?.answer.ok === true) unanswered = await run.finish();
   } catch (error) {
     return refuse(isLong ? tooLongWords() : errorAtLine((error as Error).message));
   }
   const last = ran.at(-1);
   if (last?.answer.ok === false) {
-    const remedies = await stopRemedies(lab, read.script, last);
+    const remedies = syntaxRemedies(read.script, last, lab.names());
     return refuse([errorAtLine(last.answer.reason), ...remedies].join('\n'));
   }
-  const advice = await orderAdvice(lab, read.script, ran);
-  const notes = [...warnings, ...ran.flatMap((line) => line.warnings), ...advice];
+  const notes = [...warnings, ...ran.flatMap((line) => line.warnings)];
+  if (unanswered !== null) notes.push(unanswered);
   return { ok: true, recording: lab.export(), notes };
 }
 

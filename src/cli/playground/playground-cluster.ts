@@ -2,6 +2,7 @@
 // Before its recording grows too large, it rolls over: it restarts from its disks and begins a new recording, called a
 // segment.
 
+import type { Dialect } from '../../projections/state/dialect.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterLab } from '../../lab/lab.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
@@ -58,6 +59,8 @@ export interface CallerStatus {
 }
 
 export interface PlaygroundClusterOptions {
+  /** What the console's lines mean. Defaults to the edition's dialect in the library. */
+  readonly dialect?: Dialect;
   /** Receives each segment's journal records, after they have been applied to the cluster state. */
   readonly onRecords: OnRecords;
   /** Called when a recording segment is complete, before the first record of the next one. */
@@ -125,6 +128,7 @@ export class PlaygroundCluster {
   ): Promise<PlaygroundCluster> {
     const live = new PlaygroundCluster(options);
     live.#segment = await startSegment(plan, live.#handleRecords);
+    if (options.dialect !== undefined) live.#segment.lab.dialect = options.dialect;
     await getReady(live.#segment);
     live.#clock = new WallClock((Date.now() - (plan.cluster.program?.origin ?? 0)) * 1000);
     return live;

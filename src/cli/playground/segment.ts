@@ -134,6 +134,7 @@ export async function nextSegment(
     return [[leader.region, leader.store]];
   });
   const next = await startSegment(await nextPlan(segment, handover), onRecords, hosts);
+  next.lab.dialect = segment.lab.dialect;
   const { conductor } = next.lab;
   const commandsFor = (status: string, type: 'destroy' | 'pause'): Command[] =>
     [...lab.conductor.nodes].flatMap(([node, each]) => (each === status ? [{ type, node }] : []));

@@ -113,15 +113,15 @@ export function unknownWord(word: string): string {
     return t(
       'A running cluster cannot change its edition. Put this line into the header of a script, before its first command.',
     );
-  if (lower === 'in-order')
-    return t(
-      'In a script’s header, in-order makes each line take effect before the next. To wait for the clients in the console, use `settle`.',
-    );
+  if (['api', 'manual-time', 'in-order'].includes(lower))
+    return t('{word} belongs in the header of a script, before its first command.', {
+      word: lower,
+    });
   if (lower === 'cluster')
     return t(
       'Loom has no `cluster` command. Its counterparts of TiUP’s scale-out, scale-in, stop and start are `join`, `store delete`, `kill` and `restart`.',
     );
-  const near = SYNONYMS.get(lower) ?? closestWord(word, [...VERBS.flatMap(wordsOf), 'in-order']);
+  const near = SYNONYMS.get(lower) ?? closestWord(word, [...VERBS.flatMap(wordsOf), 'manual-time']);
   const hint =
     near === null || whyVerbForbidden(verbOf(near)?.word ?? near) !== null
       ? t('Type `help` to see all commands.')
@@ -173,7 +173,7 @@ function overview(): string {
 /** The help tips that apply to every line. */
 export const lineAdvice = (): string[] => [
   t(
-    'Start a line with c2: to send it through client c2. A script’s lines wait for their effect only if its header says in-order. A line that ends in & never waits.',
+    'Start a line with c2: to send it through client c2. In a script, each line waits for its effect, unless it ends in &.',
   ),
   t(
     'You can write leader, or leader of r2, instead of a store. Text after # is a comment. Type help WORD for more.',

@@ -53,7 +53,9 @@ test('edition 1 has no limit on keys', async () => {
 test('the header names an edition, and a caller can override it', () => {
   expect(readScript('wait 1s')).toMatchObject({ script: { edition: null, warnings: [] } });
   expect(readScript('seed 2\nEdition 1 # old\nwait 1s')).toMatchObject({ script: { edition: 1 } });
-  expect(readScript('edition 1\nwait 1s', 2)).toMatchObject({ script: { edition: 2 } });
+  expect(readScript('edition 1\nwait 1s', { edition: 2 })).toMatchObject({
+    script: { edition: 2 },
+  });
   expect(readScript('edition 1\nSet ann 1')).toMatchObject({
     script: { lines: [{ text: 'Set ann 1' }], warnings: [expect.stringMatching(/^Line 2: /)] },
   });

@@ -1,17 +1,21 @@
 // Parses scripts: text files that describe a cluster and then list console lines. Comments and empty lines are allowed.
 //
-//   edition 2
 //   stores 5
 //   seed 7
 //   set network.latency 40
 //
-//   wait until {leader('r1')}
 //   put ann 43
+//   kill leader
+//   get ann
 
 import { t } from '../../language/translate.ts';
 import { withPds, type ClusterConfig } from '../../sim/cluster-config.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import { FIRST_EDITION } from '../../tikv/editions.ts';
+import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
+import type { Dialect } from '../../projections/state/dialect.ts';
+import { usesTransaction } from '../console/uses-transaction.ts';
+import { apiProblem, APIS, dialectOf, meaningsOfEdition } from '../dialects.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import {
   clusterProblem,
@@ -27,8 +31,11 @@ export interface Script {
   readonly edition: number | null;
   readonly seed: number;
   readonly cluster: ClusterConfig;
+  readonly dialect: Dialect;
   /** If true, the first line waits for the cluster to be ready, and each later line waits for the previous one to take effect. */
-  readonly isInOrder: boolean;
+  readonly waits: boolean;
+  /** If true, the script fails if it ends with an unanswered request whose line does not end in `&`. */
+  readonly needsAnswers: boolean;
   readonly lines: readonly ScriptLine[];
   /** Warnings to show the author before the script runs. */
   readonly warnings: readonly string[];
@@ -38,6 +45,13 @@ export interface ScriptLine {
   /** The line number, starting at 1. */
   readonly number: number;
   readonly text: string;
+}
+
+/** What a script's header can choose, and a caller can override. */
+export interface ScriptChoices {
+  readonly edition?: number | null | undefined;
+  readonly api?: KeySpace | undefined;
+  readonly waits?: boolean | undefined;
 }
 
 interface Header {
@@ -52,16 +66,17 @@ export const LINES_MAX = 100_000;
 /** Marks a line that is not part of the header. */
 const IS_COMMAND = Symbol('command');
 
-/** Parses a script. Console lines are validated only when they run. `override` replaces the script's engine version. */
+/** Parses a script. Console lines are validated only when they run. */
 export function readScript(
   text: string,
-  override: number | null = null,
+  overrides: ScriptChoices = {},
 ): Read<{ readonly script: Script }> {
   const head: Header = { stores: 3, clients: 1, seed: 1, settings: {} };
   const lines: ScriptLine[] = [];
   const warnings: string[] = [];
   let declared: number | null = null;
-  let isInOrder = false;
+  let chosen: ScriptChoices = {};
+  const override = overrides.edition ?? null;
   const textLines = text.split(/\r\n?|\n/);
   // A trailing newline does not start another line.
   if (textLines.at(-1) === '') textLines.pop();
@@ -82,12 +97,10 @@ export function readScript(
       declared = read.edition;
       continue;
     }
-    if (/^in-order:?$/i.test(words[0] ?? '')) {
-      if (lines.length > 0 || words.length > 1)
-        return refuse(
-          inLine(number, t('Write in-order alone on a line, before the first command.')),
-        );
-      isInOrder = true;
+    const choice = readChoiceLine(words, { isInHead: lines.length === 0, chosen });
+    if (choice !== null) {
+      if (!choice.ok) return refuse(inLine(number, choice.reason));
+      chosen = choice.chosen;
       continue;
     }
     const isOldCommand =
@@ -113,7 +126,36 @@ export function readScript(
       ),
     );
   const edition = override ?? declared;
-  return { ok: true, script: { edition, seed, cluster, isInOrder, lines, warnings } };
+  const api = overrides.api ?? chosen.api;
+  const wrongApi = apiProblem(api, edition);
+  if (wrongApi !== null) return refuse(wrongApi);
+  const meanings = meaningsOfEdition(edition);
+  const isTransactional = lines.some((line) => usesTransaction(line.text));
+  const dialect = dialectOf(meanings, { api, isTransactional });
+  const waits = overrides.waits ?? chosen.waits ?? meanings.waits;
+  const needsAnswers = waits && meanings.needsAnswers;
+  const script = { edition, seed, cluster, dialect, waits, needsAnswers, lines, warnings };
+  return { ok: true, script };
+}
+
+/** Reads `api KIND`, `manual-time` or `in-order`. Returns null for any other line. */
+function readChoiceLine(
+  [typed = '', ...args]: readonly string[],
+  { isInHead, chosen }: { readonly isInHead: boolean; readonly chosen: ScriptChoices },
+): Read<{ readonly chosen: ScriptChoices }> | null {
+  const word = typed.toLowerCase().replace(/:$/, '');
+  if (!['api', 'manual-time', 'in-order'].includes(word)) return null;
+  if (!isInHead)
+    return refuse(t('{word} belongs in the header. Move it before the first command.', { word }));
+  const api = APIS.find((each) => each === args.join(' ').toLowerCase());
+  if (word === 'api' && api === undefined) return refuse(t('Write api raw or api txn.'));
+  if (word !== 'api' && args.length > 0)
+    return refuse(t('Write {word} alone on its line.', { word }));
+  const waits = word === 'in-order';
+  const isContradiction = word === 'api' ? (chosen.api ?? api) !== api : chosen.waits === !waits;
+  if (isContradiction)
+    return refuse(t('An earlier line says the opposite. Keep only one of the two lines.'));
+  return { ok: true, chosen: word === 'api' ? { ...chosen, api } : { ...chosen, waits } };
 }
 
 export const inLine = (number: number, problem: string): string =>
@@ -130,7 +172,9 @@ function readEditionLine(
   { isInHead, declared }: { readonly isInHead: boolean; readonly declared: number | null },
 ): Read<{ readonly edition: number }> {
   if (!isInHead)
-    return refuse(t('edition belongs in the header. Move it before the first command.'));
+    return refuse(
+      t('{word} belongs in the header. Move it before the first command.', { word: 'edition' }),
+    );
   if (words[0]?.endsWith(':'))
     return refuse(
       t('Write edition without a colon, such as edition {edition}.', { edition: FIRST_EDITION }),

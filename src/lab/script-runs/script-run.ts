@@ -1,12 +1,16 @@
 // Runs a script's console lines on a simulated cluster, in virtual time.
 
-import type { Micros } from '../../tikv/ids.ts';
+import { isPlain } from '../../tikv/client/request.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { clientStatus } from '../../projections/topics/clients/client-status.ts';
+import { readLine, type LineRead } from '../console/console.ts';
 import type { ClusterLab } from '../lab.ts';
 import { beginSettle } from '../core/settle.ts';
 import { quotesNote } from '../syntax/curly-quotes.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
 import { InOrder } from './in-order.ts';
 import { inLine, type Script, type ScriptLine } from '../recording/script.ts';
+import { AwaitedRequests } from './unanswered.ts';
 
 export interface RanLine extends ScriptLine {
   /** When the line began. */
@@ -16,28 +20,66 @@ export interface RanLine extends ScriptLine {
   readonly warnings: readonly string[];
 }
 
-/** Runs the lines in turn, yielding each result when the next line may start. Stops after a rejected line. */
-export async function* runLines(
-  lab: ClusterLab,
-  { lines, isInOrder }: Script,
-  onBegin?: (line: ScriptLine) => void,
-): AsyncGenerator<RanLine> {
-  // Advances virtual time until `isDone` holds. Resolves to false if it times out first.
-  const waitFor = (isDone: () => boolean): Promise<boolean> =>
-    lab.waits.finish(() => beginSettle(lab, { isDone }, (end) => end === 'done'));
-  // An `in-order` script also waits for each line to take effect, such as for a write to commit, before the next one.
-  const order = isInOrder ? new InOrder(waitFor) : null;
-  await order?.ready(lab);
-  for (const line of lines) {
-    onBegin?.(line);
-    const at = lab.conductor.now;
-    const awaitEffect = order?.follow(lab, line.text);
-    const answer = await lab.run(line.text);
-    const notes = answer.ok
-      ? [quotesNote(line.text), 'warning' in answer && answer.warning, await awaitEffect?.()]
-      : [];
-    const warnings = notes.flatMap((note) => (note ? inLine(line.number, note) : []));
-    yield { ...line, at, answer, warnings };
-    if (!answer.ok) return;
+export class ScriptRun {
+  readonly #lab: ClusterLab;
+  readonly #script: Script;
+  readonly #awaited = new AwaitedRequests();
+
+  constructor(lab: ClusterLab, script: Script) {
+    this.#lab = lab;
+    this.#script = script;
+  }
+
+  /** Runs the lines in turn, yielding each result when the next line may start. Stops after a rejected line. */
+  async *lines(onBegin?: (line: ScriptLine) => void): AsyncGenerator<RanLine> {
+    const lab = this.#lab;
+    const { lines, waits, needsAnswers } = this.#script;
+    const order = waits ? new InOrder((isDone) => this.#waitFor(isDone)) : null;
+    await order?.ready(lab);
+    for (const line of lines) {
+      onBegin?.(line);
+      const read = needsAnswers ? readLine(line.text, lab.names(), lab.edition) : null;
+      if (read !== null) await this.#awaitClient(clientOf(read));
+      const at = lab.conductor.now;
+      const awaitEffect = order?.follow(lab, line.text);
+      const answer = await lab.run(line.text);
+      const notes = answer.ok
+        ? [quotesNote(line.text), 'warning' in answer && answer.warning, await awaitEffect?.()]
+        : [];
+      if (read?.ok === true) this.#awaited.note(lab.world, line.number, !read.background);
+      const warnings = notes.flatMap((note) => (note ? inLine(line.number, note) : []));
+      yield { ...line, at, answer, warnings };
+      if (!answer.ok) return;
+    }
+  }
+
+  /** Call this after the last line. Returns why the script fails for lack of an answer, or null if it does not. */
+  async finish(): Promise<string | null> {
+    const { world } = this.#lab;
+    await this.#waitFor(() => !this.#awaited.mayEndAlone(world));
+    return this.#awaited.problem(world);
+  }
+
+  /**
+   * A script goes on when a request is blocked by a lock. A transaction's next statement then queues behind that
+   * request, but nothing queues behind a plain one, so the client's next line must wait here or it would overtake it.
+   */
+  async #awaitClient(client: NodeId | null): Promise<void> {
+    const { world } = this.#lab;
+    if (client === null || clientStatus(world, client).type !== 'blocked') return;
+    const isFree = (): boolean =>
+      !this.#awaited.open(world).some((each) => each.client === client && isPlain(each.request));
+    await this.#waitFor(isFree);
+  }
+
+  /** Advances virtual time until `isDone` holds. Resolves to false if it times out first. */
+  #waitFor(isDone: () => boolean): Promise<boolean> {
+    const lab = this.#lab;
+    return lab.waits.finish(() => beginSettle(lab, { isDone }, (end) => end === 'done'));
   }
 }
+
+const clientOf = (read: LineRead): NodeId | null =>
+  read.ok && read.action.type === 'command' && read.action.command.type === 'request'
+    ? read.action.command.client
+    : null;

@@ -56,6 +56,21 @@ export const checkLinearizable = (
 
 export function* checkLinearizableInSteps(
   operationHistory: readonly OperationEntry[],
+  options: LinearizabilityOptions,
+): Steps<LinearizabilityVerdict> {
+  const isRaw = ({ space }: OperationEntry): boolean => space === undefined;
+  const raw = yield* checkKeys(operationHistory.filter(isRaw), options);
+  if (raw.verdict === 'violated') return raw;
+  const txn = yield* checkKeys(
+    operationHistory.filter((entry) => !isRaw(entry)),
+    options,
+  );
+  return txn.verdict === 'linearizable' ? raw : txn;
+}
+
+/** Checks operations whose keys are all of one kind. */
+function* checkKeys(
+  operationHistory: readonly OperationEntry[],
   { fromEmpty = true }: LinearizabilityOptions,
 ): Steps<LinearizabilityVerdict> {
   const byKey = yield* entriesByKey(operationHistory);

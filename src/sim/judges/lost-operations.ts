@@ -1,16 +1,15 @@
 // Removes the operations that an unsafe recovery lost from the history used for the linearizability check.
 
-import { isInRange } from '../../base/bytes.ts';
-import { decodeRawKey, encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
+import { boundsOf } from '../../tikv/raftstore/key-space.ts';
+import { regionsOverlap } from '../../tikv/raftstore/region.ts';
 import type { OperationEntry } from './operation-entry.ts';
 import { isLostKey, type DataLoss } from './losses.ts';
 
 /** Whether the operation touches a key in the Region that lost data. */
 function touches(entry: OperationEntry, loss: DataLoss): boolean {
-  if (!('to' in entry)) return isLostKey(loss, 'raw', entry.key);
-  const first = loss.region.startKey < encodeRawKey('') ? '' : decodeRawKey(loss.region.startKey);
-  if (isLostKey(loss, 'raw', entry.key)) return true;
-  return first !== null && isInRange(first, { from: entry.key, to: entry.to });
+  const space = entry.space ?? 'raw';
+  if (!('to' in entry)) return isLostKey(loss, space, entry.key);
+  return regionsOverlap(loss.region, boundsOf(space, { from: entry.key, to: entry.to }));
 }
 
 /**

@@ -20,6 +20,8 @@ export interface OpTiming {
   readonly calledAt: Micros;
   readonly returnedAt: Micros | null;
   readonly status: OperationEntryStatus;
+  /** Set if the key is transactional. A raw key with the same name is another key. */
+  readonly space?: 'txn';
 }
 
 /** One client operation. A null value means that the key does not exist. Results are null unless the status is `ok`. */

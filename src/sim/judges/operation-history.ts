@@ -1,7 +1,14 @@
 // Builds the history of client operations for the linearizability checker, each with its start, end and result. An
-// operation without a response may or may not have taken effect.
+// operation without a response may or may not have taken effect. Operations on transactional keys are included
+// unless something else writes their key, because the history has no entries for transactions.
 
-import { isPlain, type ClientResult, type PlainRequest } from '../../tikv/client/request.ts';
+import { isInRange, type Bytes, type BytesRange } from '../../base/bytes.ts';
+import {
+  isAutocommit,
+  isPlain,
+  type ClientResult,
+  type PlainRequest,
+} from '../../tikv/client/request.ts';
 import type { OutsideEvent, OutsideMessage } from '../../tikv/client/outside.ts';
 import type { JournalRecord } from '../record.ts';
 import type { OperationEntry, OpTiming } from './operation-entry.ts';
@@ -26,6 +33,9 @@ export class OperationHistory {
   readonly #open = new Map<string, OpenOperation>();
   readonly #order = newAppliedOrder();
   readonly #losses: DataLoss[] = [];
+  /** The transactional keys that transactions write, and the ranges that are deleted without one. */
+  readonly #sharedKeys = new Set<Bytes>();
+  readonly #sharedRanges: BytesRange[] = [];
 
   observe(records: readonly JournalRecord[]): void {
     for (const record of records) this.#take(record);
@@ -36,9 +46,14 @@ export class OperationHistory {
     switch (event.type) {
       case 'raftstore/applied':
         return noteApplied(this.#order, record as RecordOf<typeof event.type>);
+      case 'client/txn-buffered':
+        return void this.#sharedKeys.add(event.key);
+      case 'raftstore/range-destroyed':
+        return void this.#sharedRanges.push(event);
       case 'client/op-started': {
         const { op, request } = event;
         if (!isPlain(request)) return;
+        if (request.type === 'delete-range' && request.space) this.#sharedRanges.push(request);
         const timed = { op, client: id.node, call: n, calledAt: at };
         this.#open.set(`${id.node} ${op}`, { timed, request });
         return;
@@ -57,6 +72,7 @@ export class OperationHistory {
       }
       case 'client/outside-sent': {
         const { op, message } = event;
+        this.#noteOutsideWrites(message);
         const request = operationOf(message);
         const timed = { op, client: id.node, call: n, calledAt: at };
         if (request !== null) this.#open.set(`${id.node} ${op}`, { timed, request, message });
@@ -77,6 +93,11 @@ export class OperationHistory {
       default:
         for (const loss of noteLosses(this.#order, record)) this.#losses.push(loss);
     }
+  }
+
+  #noteOutsideWrites(message: OutsideMessage): void {
+    if (message.type === 'txn-request' && message.request.type === 'prewrite')
+      for (const { key } of message.request.mutations) this.#sharedKeys.add(key);
   }
 
   #add(entries: readonly OperationEntry[]): void {
@@ -109,9 +130,30 @@ export class OperationHistory {
 
   /** Returns the entries in call order, without those lost in an unsafe recovery. Open operations count as unknown. */
   entries(): OperationEntry[] {
+    const checked = this.#all().filter((entry) => !this.#isShared(entry));
+    return this.#losses.reduce(withoutLost, checked);
+  }
+
+  /** Returns the entries that `entries` leaves out, because something else writes their transactional keys. */
+  skipped(): OperationEntry[] {
+    return this.#all().filter((entry) => this.#isShared(entry));
+  }
+
+  #all(): OperationEntry[] {
     const open = [...this.#open.values()].flatMap((each) => entriesOf(each, NO_END, null));
-    const all = [...this.#entries, ...open].toSorted((a, b) => a.call - b.call);
-    return this.#losses.reduce(withoutLost, all);
+    return [...this.#entries, ...open].toSorted((a, b) => a.call - b.call);
+  }
+
+  #isShared(entry: OperationEntry): boolean {
+    if (entry.space !== 'txn') return false;
+    const { key } = entry;
+    if (!('to' in entry))
+      return this.#sharedKeys.has(key) || this.#sharedRanges.some((each) => isInRange(key, each));
+    const range = { from: key, to: entry.to };
+    return (
+      this.#sharedRanges.some((each) => isInRange(key, each) || isInRange(each.from, range)) ||
+      [...this.#sharedKeys].some((each) => isInRange(each, range))
+    );
   }
 }
 
@@ -140,6 +182,7 @@ function entriesOf(
     return: end.return,
     returnedAt,
     status,
+    ...(isAutocommit(request) && { space: request.space }),
     ...fields,
   });
   switch (request.type) {

@@ -12,12 +12,12 @@ export const trueFailure = (): Judge =>
   judgeOf({
     id: 'inv:true-failure',
     name: 'true-failure',
-    reads: ['client/txn-ended', 'mvcc/write-written'],
+    reads: ['client/txn-ended', 'client/autocommit-ended', 'mvcc/write-written'],
     find({ event }, past) {
       const startTs = tsOf(event.startTs);
       const txn = past.txns.txns.get(startTs);
       if (txn === undefined) return null;
-      if (event.type === 'client/txn-ended') {
+      if (event.type !== 'mvcc/write-written') {
         if (event.status !== 'failed' || txn.commit === null) return null;
         return {
           says: phrase('{txn} is reported as failed, but it committed at {ts}.', {
@@ -48,7 +48,7 @@ export const trueCommit = (): Judge =>
   judgeOf({
     id: 'inv:true-commit',
     name: 'true-commit',
-    reads: ['client/txn-ended', 'mvcc/write-written'],
+    reads: ['client/txn-ended', 'client/autocommit-ended', 'mvcc/write-written'],
     find({ event }, past) {
       const startTs = tsOf(event.startTs);
       const txn = past.txns.txns.get(startTs);
@@ -77,6 +77,7 @@ export const trueCommit = (): Judge =>
       if (commit !== null)
         return commit.ts === event.commitTs ? null : mismatch(event.commitTs, commit.ts);
       // Skip async commits, which have no versions yet, and unnamed transactions, which may be from an earlier run.
-      return event.path === 'async' || txn.name === null ? null : mismatch(event.commitTs, null);
+      const isAsync = 'path' in event && event.path === 'async';
+      return isAsync || txn.name === null ? null : mismatch(event.commitTs, null);
     },
   });

@@ -5,6 +5,7 @@
 import { phrase, type Phrase } from '../../base/phrase.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { deleteKeyRange, setKey } from '../../base/key-ranges.ts';
+import { printable } from '../../base/printable.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
 import type { EventOfType, JournalRecord } from '../record.ts';
@@ -205,6 +206,13 @@ export function takeTxn(past: TxnsPast, { event, id: by, n }: JournalRecord): vo
         name: event.name,
       });
       return;
+    case 'client/autocommit-begun':
+      txnPast(past, event.startTs).name = phrase('{client}’s write of {key}', {
+        client: by.node,
+        key: printable(event.key),
+      });
+      return;
+    case 'client/autocommit-ended':
     case 'client/txn-ended': {
       const { startTs, commitTs: ts } = event;
       if (ts !== null) txnPast(past, startTs).acknowledged = { ts, by };

@@ -3,6 +3,7 @@
 import { phrase } from '../../base/phrase.ts';
 import { printable } from '../../base/printable.ts';
 import type { NodeId } from '../../tikv/ids.ts';
+import { isAutocommit } from '../../tikv/client/request.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
 import type { EventOfType } from '../record.ts';
@@ -218,18 +219,22 @@ function beginsNow(event: EventOfType<'client/op-started' | 'client/outside-sent
   if (event.type === 'client/outside-sent')
     return event.message.type === 'pd-request' && event.message.call.type === 'tso';
   const { request } = event;
-  if (isReadingStatement(request)) return true;
+  if (isReadingStatement(request) || isAutocommit(request)) return true;
   return request.type === 'move' || (request.type === 'begin' && !('at' in request));
 }
 
 function startTsIn(
   event: EventOfType<
-    'client/txn-begun' | 'client/read-ts-chosen' | 'client/op-ended' | 'client/outside-answered'
+    | 'client/txn-begun'
+    | 'client/autocommit-begun'
+    | 'client/read-ts-chosen'
+    | 'client/op-ended'
+    | 'client/outside-answered'
   >,
 ): Ts | null {
   if (event.type === 'client/op-ended') return null;
   if (event.type === 'client/read-ts-chosen') return event.readTs;
-  if (event.type === 'client/txn-begun') return event.startTs;
+  if (event.type !== 'client/outside-answered') return event.startTs;
   const { answer } = event;
   if (answer.type !== 'pd-response' || answer.answer.type !== 'tso') return null;
   return answer.answer.timestamp - answer.answer.count + 1;
@@ -264,13 +269,15 @@ export function seesAcknowledged(): Judge {
       'client/read-ts-chosen',
       'client/txn-begun',
       'client/txn-ended',
+      'client/autocommit-begun',
+      'client/autocommit-ended',
       'client/outside-sent',
       'client/outside-answered',
     ],
     memory,
     find({ event, id }, past) {
       const { issued, madeUp } = past.txns;
-      if (event.type === 'client/txn-ended') {
+      if (event.type === 'client/txn-ended' || event.type === 'client/autocommit-ended') {
         const ts = event.commitTs ?? 0;
         // Ignore a commit_ts that is ahead of PD because an external program read at a made-up future timestamp.
         if (ts <= issued + 1 || madeUp.size === 0) acknowledge(ts, id);

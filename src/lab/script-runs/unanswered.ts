@@ -1,0 +1,66 @@
+// Finds the requests that a script waited for, but that have no answer when it ends.
+
+import { paragraph, t } from '../../language/translate.ts';
+import type { Operation } from '../../projections/state/clients.ts';
+import { shown } from '../../projections/state/format.ts';
+import type { World } from '../../projections/state/world.ts';
+import { clientStatus } from '../../projections/topics/clients/client-status.ts';
+import { openOperations } from '../../projections/topics/cluster/selectors.ts';
+import { txnOf } from '../../projections/topics/transactions/transaction.ts';
+import { txnName } from '../../projections/topics/transactions/txn-words.ts';
+import { inLine } from '../recording/script.ts';
+
+export class AwaitedRequests {
+  /** The number of the line that began each awaited operation. */
+  readonly #lines = new Map<number, number>();
+  #known = new Set<number>();
+
+  /** Call this after each line. A line that ends in `&` is not awaited. */
+  note(world: World, line: number, isAwaited: boolean): void {
+    const open = new Set(openOperations(world).map(({ op }) => op));
+    for (const op of this.#lines.keys()) if (!open.has(op)) this.#lines.delete(op);
+    for (const op of open) if (isAwaited && !this.#known.has(op)) this.#lines.set(op, line);
+    this.#known = open;
+  }
+
+  open(world: World): Operation[] {
+    return openOperations(world).filter(({ op }) => this.#lines.has(op));
+  }
+
+  /** Whether time alone will end one of the requests, as it does when a dead client's lock expires. */
+  mayEndAlone(world: World): boolean {
+    return this.open(world).some(({ client }) => {
+      const status = clientStatus(world, client);
+      if (status.type === 'blocked') return txnOf(world, status.lockTs)?.endedAt !== null;
+      return status.type === 'busy' && world.nodes[client]?.status === 'up';
+    });
+  }
+
+  /** Describes the first request that has no answer, or returns null if all have one. */
+  problem(world: World): string | null {
+    const [first] = this.open(world).toSorted((a, b) => a.op - b.op);
+    if (first === undefined) return null;
+    return inLine(
+      this.#lines.get(first.op) ?? 0,
+      paragraph([
+        t('The script ended before this line got its answer.'),
+        reasonOf(world, first),
+        t('If that is what you want, end the line with &.'),
+      ]),
+    );
+  }
+}
+
+function reasonOf(world: World, { client }: Operation): string | null {
+  const status = clientStatus(world, client);
+  if (status.type === 'blocked')
+    return t('{client} waits for {txn}’s lock on {key}. Commit or roll back that transaction.', {
+      client,
+      txn: txnName(world, status.lockTs),
+      key: shown(status.key),
+    });
+  if (status.type === 'held') return t('Its commit is held. To finish it, add: continue --all');
+  return world.nodes[client]?.status === 'paused'
+    ? t('{client} is paused. To let it finish, add: resume {client}', { client })
+    : null;
+}
