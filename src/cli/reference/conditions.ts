@@ -39,7 +39,7 @@ export const RECORDS: Readonly<Record<string, RecordKind>> = {
       stores:
         'the stores that have a replica. A store that is gone for good counts until its replica is removed',
       voters: 'the stores whose replicas are voters, whether they run or not',
-      keys: 'how many raw keys it holds',
+      keys: 'how many keys it holds. With `api raw`, only raw keys count',
       'version confVer': 'its epoch. Splits raise the first, membership changes the second',
     },
   },
@@ -75,7 +75,7 @@ export const RECORDS: Readonly<Record<string, RecordKind>> = {
     sample: "entry('s1', 1, region(1).commit)",
     fields: {
       'index term': 'its place in the log',
-      type: '`empty`, `put`, `delete`, `cas`, `txn` or `admin`. A raw write also has `key` and, unless it deletes, `value`',
+      type: '`empty`, `put`, `delete`, `cas`, `txn` or `admin`. A write outside a transaction also has `key` and, unless it deletes, `value`',
       'persisted committed applied': 'whether it is on disk, committed, and applied on this store',
     },
   },
@@ -115,7 +115,7 @@ export const RECORDS: Readonly<Record<string, RecordKind>> = {
     fields: {
       'key exists': 'the key, and whether it has a value',
       value:
-        'its value as text, or null. If a raw key and a transactional key have this name, the raw key wins, and `versions(k)[0].value` gives the other',
+        'its value, or null. If both [kinds of keys](console.md#kinds-of-keys) have this name, it is the one that `get` reads',
       region: 'the number of its Region, or null without a value',
     },
   },

@@ -26,7 +26,7 @@ function ruleRow(rule: string): MarkdownRow {
 
 function editionRow(edition: number): MarkdownRow {
   const added = lackedBy(edition - 1).filter((rule) => !lackedBy(edition).includes(rule));
-  return [`${edition}`, codes(added)];
+  return [`${edition}`, added.length === 0 ? 'None' : codes(added)];
 }
 
 export function invariantParts(): ManualParts {

@@ -191,8 +191,12 @@ export function pdOutage(world: World): Narration | null {
       )
     : narrateAs(
         missingVoterSentence(world, [PD_NODE]),
-        plainKind(world, null) === 'txn' ? t('Clients can still read keys whose Region they know, but a write needs a timestamp from PD.') : t(
-          'Regions work without PD, but no transaction can begin, and clients can’t look up a Region.',
-        ),
+        plainKind(world, null) === 'txn'
+          ? t(
+              'Clients can still read keys whose Region they know, but a write needs a timestamp from PD.',
+            )
+          : t(
+              'Regions work without PD, but no transaction can begin, and clients can’t look up a Region.',
+            ),
       );
 }

@@ -276,7 +276,10 @@ function narrateSending(clientOp: Operation, key: string, leader: Replica | null
   if (isAutocommit(request))
     return narrating(lacksTimestamp(clientOp) ? 'timestamp' : 'sending', pace)(
       t('{client} sends {key} to the leader.', { client, key }),
-      t('{client}, a client program, first gets a timestamp for it. Every write goes to the leader.', { client }),
+      t(
+        '{client}, a client program, first gets a timestamp for it. Every write goes to the leader.',
+        { client },
+      ),
     );
   return narrating('sending', pace)(
     t('{key} is on its way to the leader.', { key }),
