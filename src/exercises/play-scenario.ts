@@ -1,6 +1,7 @@
 // Runs one scripted scenario with a student's rule in place, and then checks that the cluster still makes progress.
 
 import { isTrue } from '../base/expression-interpreter.ts';
+import { MEANINGS } from '../lab/dialects.ts';
 import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../lab/lab.ts';
 import type { RefusalKind } from '../lab/verbs/refusals.ts';
@@ -62,6 +63,7 @@ export async function playScenario(
   const witness = new RuleWitness(exercise);
   const cluster = { stores: scenario.stores, clients: 3, settings: scenario.settings ?? {} };
   const lab = await startInMemory({
+    dialect: MEANINGS.early.dialect,
     cluster,
     onRecords: (records) => {
       witness.take(records);

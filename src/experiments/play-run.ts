@@ -3,6 +3,7 @@
 
 import { must } from '../base/assert.ts';
 import { clonePlain } from '../base/plain.ts';
+import { MEANINGS } from '../lab/dialects.ts';
 import { forkPoint } from '../lab/in-memory/fork.ts';
 import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import { t } from '../language/translate.ts';
@@ -109,7 +110,10 @@ class Runner {
     };
     const isHashed = this.#isHashed;
     const options = { seed, cluster, hosts, onRecords, isHashed, lab: { functions } };
-    return new ScriptPlayer(await startInMemory(options), seed);
+    return new ScriptPlayer(
+      await startInMemory({ ...options, dialect: MEANINGS.early.dialect }),
+      seed,
+    );
   }
 }
 

@@ -10,6 +10,7 @@ import { canonicalJson } from '../lab/recording/recording-format.ts';
 import type { ChallengeAttempt } from '../scenes/attempt.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { refereeIn } from '../scenes/referee.ts';
+import { dialectOfScene } from '../scenes/scene-dialect.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import { rebase, type RebaseCheck } from '../sim/rebase.ts';
 import type { Recording } from '../sim/recording.ts';
@@ -109,7 +110,11 @@ export class Grader {
     const key = canonicalJson(recording);
     const cached = this.#replays.get(key);
     if (cached !== undefined) return cached;
-    const lab = new ClusterLab({ loom: 'grade', build: this.#build });
+    const lab = new ClusterLab({
+      loom: 'grade',
+      build: this.#build,
+      dialect: dialectOfScene(this.#scene),
+    });
     const referee = must(refereeIn(lab, this.#scene), 'a referee');
     const { hash, dropped, fits } = await rebase(recording, null, {
       onRecords: (records) => lab.take(records),

@@ -10,6 +10,7 @@ import type { ChallengeAttempt } from '../scenes/attempt.ts';
 import { attemptIn } from '../scenes/check-scene.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { refereeIn } from '../scenes/referee.ts';
+import { dialectOfScene } from '../scenes/scene-dialect.ts';
 import { commandsOfScript, type Scene } from '../scenes/scene-format.ts';
 import { actionsOf, type RunAction } from '../sim/actions.ts';
 import { rebase } from '../sim/rebase.ts';
@@ -52,7 +53,7 @@ export async function filmOf(
   const hasTraffic = recording.commands.some(({ command }) => command.type === 'load');
   const shots = shotsOf(times, end, hasTraffic);
 
-  const lab = new ClusterLab({ loom: 'review', build: '' });
+  const lab = new ClusterLab({ loom: 'review', build: '', dialect: dialectOfScene(scene) });
   const referee = must(refereeIn(lab, scene), 'a referee');
   const frames: FilmFrame[] = [];
   const captureWhile = (isDue: (shot: Shot) => boolean): void => {

@@ -5,6 +5,7 @@ import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts, type MemoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Micros } from '../tikv/ids.ts';
+import { dialectOfScene } from './scene-dialect.ts';
 import { editionOf, type Scene } from './scene-format.ts';
 import { ClusterLab } from '../lab/lab.ts';
 import { type Referee, refereeIn } from './referee.ts';
@@ -50,7 +51,7 @@ export async function playScene(
     hosts = memoryHosts(),
   }: PlayOptions = {},
 ): Promise<PlayedScene> {
-  const lab = new ClusterLab({ loom: 'scene', build: '' });
+  const lab = new ClusterLab({ loom: 'scene', build: '', dialect: dialectOfScene(scene) });
   const referee = refereeIn(lab, scene);
   lab.attach(
     await Conductor.start({

@@ -3,6 +3,7 @@
 // its own Region.
 
 import type { Bytes } from '../base/bytes.ts';
+import { MEANINGS } from '../lab/dialects.ts';
 import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../lab/lab.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
@@ -55,7 +56,7 @@ export async function runTrial(
   const hashRanges = (range: ScanRange) => hashes.map((hash) => withinHash(hash, range));
   const ranges = by === 'hash' ? scans.flatMap(hashRanges) : scans;
   const splits = by === 'hash' ? hashes.slice(1).map((hash) => `${hash}/`) : borders;
-  const lab = await startInMemory({ seed: 2 });
+  const lab = await startInMemory({ seed: 2, dialect: MEANINGS.early.dialect });
   const problem =
     (await play(lab, [], PD_IS_READY)) ??
     (await play(lab, splits.length === 0 ? [] : [splitAt(splits)], hasRegions(count))) ??

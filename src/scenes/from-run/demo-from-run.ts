@@ -3,6 +3,7 @@
 
 import { equalPlain } from '../../base/plain.ts';
 import { printTry } from '../../lab/commands/print-try-request.ts';
+import { MEANINGS } from '../../lab/dialects.ts';
 import { runOpening } from '../../lab/sample-data/sample-writes.ts';
 import { replayedLab } from '../../lab/in-memory/memory-histories.ts';
 import type { ClusterLab } from '../../lab/lab.ts';
@@ -65,7 +66,11 @@ async function draftOf(run: LinkedMoment, opening: 'query' | 'link'): Promise<Dr
   if (opening === 'query' && !fitsQuery(start)) return null;
   const divergentLines = new Set<string>();
   for (;;) {
-    const lab = await replayedLab(start, { loom: 'demo', build: run.build });
+    const lab = await replayedLab(start, {
+      loom: 'demo',
+      build: run.build,
+      dialect: MEANINGS.early.dialect,
+    });
     const draft = new Draft(lab, run, divergentLines);
     if (opening === 'link') draft.linkHere();
     else

@@ -1,5 +1,6 @@
 // A headless cluster for generating a lesson from a run. It can be forked, to try the next action in several ways.
 
+import { MEANINGS } from '../../lab/dialects.ts';
 import { forkPoint } from '../../lab/in-memory/fork.ts';
 import { ClusterLab } from '../../lab/lab.ts';
 import type { Narration } from '../../projections/explanations/narrator/narration.ts';
@@ -14,7 +15,7 @@ import type { ClusterStart } from '../../sim/recording.ts';
 declare function structuredClone<T>(value: T): T;
 
 export class LessonDryRun {
-  lab: ClusterLab = new ClusterLab({ loom: 'scene', build: '' });
+  lab: ClusterLab = new ClusterLab({ loom: 'scene', build: '', dialect: MEANINGS.early.dialect });
   readonly violations: Violation[] = [];
   #disks: MemoryHosts = memoryHosts();
   readonly #monitor = new InvariantMonitor();

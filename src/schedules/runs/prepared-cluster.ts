@@ -3,6 +3,7 @@
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { MEANINGS } from '../../lab/dialects.ts';
 import { forkPoint } from '../../lab/in-memory/fork.ts';
 import { startInMemory } from '../../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../../lab/lab.ts';
@@ -88,6 +89,7 @@ async function prepare(
   const hosts = memoryHosts();
   const monitor = new InvariantMonitor();
   const lab = await startInMemory({
+    dialect: MEANINGS.early.dialect,
     edition,
     hosts,
     cluster: { stores: STORES, clients, settings: SETTINGS },

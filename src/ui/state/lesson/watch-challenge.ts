@@ -6,13 +6,14 @@ import { whyForbidden } from '../../../lab/console/forbidden.ts';
 import { ClusterLab } from '../../../lab/lab.ts';
 import type { ChallengeAttempt } from '../../../scenes/attempt.ts';
 import { refereeIn } from '../../../scenes/referee.ts';
+import { dialectOfScene } from '../../../scenes/scene-dialect.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { publishAttempt, type RefereeWatcher } from './referee-store.ts';
 
 export function watchChallenge(scene: Scene, session: Session): RefereeWatcher {
   const newReferee = (records: readonly JournalRecord[]) => {
-    const lab = new ClusterLab({ loom: '', build: '' });
+    const lab = new ClusterLab({ loom: '', build: '', dialect: dialectOfScene(scene) });
     const referee = refereeIn(lab, scene);
     lab.take(records);
     return { lab, referee };
