@@ -1,5 +1,5 @@
 // Prints the immediate effects of a script's commands as they happen, below the script line that advanced time.
-// It also says when a store has caught up, which is the last effect of a repair.
+// It also says how a write ended, and when a store has caught up, which is the last effect of a repair.
 
 import { Consequences } from '../projections/explanations/triggers/consequences.ts';
 import { listRecord, newEventList } from '../projections/explanations/events/event-list.ts';
@@ -35,6 +35,10 @@ export class EffectPrinter {
   readonly #list = newEventList();
   readonly #numbers = new RecordNumbers();
   #tracked: TrackedCommand[] = [];
+  /** The line of each operation that is still open. */
+  readonly #sources = new Map<number, string>();
+  /** The ends of writes, which come too late to be among their first effects. */
+  readonly #ends: Effect[] = [];
   /** Catch-ups before this record have been printed. */
   #printedUntil = 0;
 
@@ -42,10 +46,19 @@ export class EffectPrinter {
   take({ world }: ClusterLab, record: JournalRecord): void {
     this.#numbers.take(record);
     listRecord(this.#list, world, record);
+    const { n, at, event } = record;
+    if (event.type !== 'client/op-ended') return;
+    const source = this.#sources.get(event.op);
+    const line = this.#list.lines.at(-1);
+    this.#sources.delete(event.op);
+    const isWrite = event.request.type === 'put' || event.request.type === 'delete';
+    if (isWrite && source !== undefined && line?.n === n)
+      this.#ends.push({ n, at, text: `${lineText(line)}  (${source})` });
   }
 
   /** Starts tracking this command's effects. */
   follow({ record, line, op }: Extract<RunAnswer, { kind: 'command' }>): void {
+    if (op !== null) this.#sources.set(op, line);
     this.#tracked.push({
       record,
       line,
@@ -57,7 +70,9 @@ export class EffectPrinter {
 
   /** Returns the new effects since the last call, in journal order. */
   news(lab: ClusterLab): string[] {
-    return [...this.#commandEffects(lab), ...this.#catchUps(lab)]
+    const effects = this.#commandEffects(lab);
+    const ends = this.#ends.splice(0).filter(({ n }) => effects.every((each) => each.n !== n));
+    return [...effects, ...ends, ...this.#catchUps(lab)]
       .toSorted((a, b) => a.n - b.n)
       .map(({ at, text }) => `           ${clock(at)}  ${text}`);
   }

@@ -19,6 +19,7 @@ import { appliesFirst } from './fold-transactions.ts';
 import { rowByKey } from './keyed-rows.ts';
 import { faultOf } from '../../sim/commands/all.ts';
 import { affectsService, soleTargetOf } from '../../sim/commands/fault.ts';
+import { plainWriteOf } from '../topics/transactions/plain-writes.ts';
 
 export type Logger<Event> = (world: World, node: NodeId, event: Event) => void;
 
@@ -174,7 +175,10 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<EventOfTyp
       rowsOn(world, node, key)?.writes.some((row) => row.commitTs === commitTs);
     if (isRewritten) return;
     const startTs = Number(event.startTs);
-    const value = valueIn(world, node, event);
+    const plain = plainWriteOf(world, startTs);
+    const value = plain
+      ? { value: plain.value, writer: plain.client }
+      : valueIn(world, node, event);
     log(world, node, { type: 'key/committed', key, startTs, commitTs, ...value });
   },
   'mvcc/lock-removed': (world, node, { key, region }) => {

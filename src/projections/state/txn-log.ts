@@ -21,7 +21,8 @@ export type WaitEvent = Extract<
 export type KeyEvent = Readonly<
   { key: Bytes; startTs: number } & (
     | { type: 'key/locked'; primary: Bytes; isPrewrite: boolean; value?: Bytes | null }
-    | { type: 'key/committed'; commitTs: number; value?: Bytes | null }
+    /** `writer` is the client of a plain write. */
+    | { type: 'key/committed'; commitTs: number; value?: Bytes | null; writer?: NodeId }
     | { type: 'key/unlocked' }
   )
 >;

@@ -3,7 +3,7 @@
 import { t } from '../../language/translate.ts';
 import type { Operation } from '../../projections/state/clients.ts';
 import { nodeName } from '../../projections/state/format.ts';
-import { isPlain } from '../../tikv/client/request.ts';
+import { spaceOfRequest } from '../../tikv/client/request.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
 const NBSP = '\u00a0';
@@ -19,7 +19,9 @@ export function stopwatch(micros: Micros): string {
 
 /** Returns a hint such as `, use read` if a key was not found but exists in the other key space (raw or transactional). */
 export const elsewhereWord = ({ request, unseen }: Pick<Operation, 'request' | 'unseen'>): string =>
-  unseen.length === 0 ? '' : t(', use {verb}', { verb: isPlain(request) ? 'read' : 'get' });
+  unseen.length === 0
+    ? ''
+    : t(', use {verb}', { verb: spaceOfRequest(request) === 'raw' ? 'read' : 'get' });
 
 /** Describes how a read was served, such as `S2, lease read`, or returns null if no store has served it. */
 export function servedWord({ served }: Operation): string | null {

@@ -63,7 +63,7 @@ export function tieOffer(world: World): ActionOffer {
 
 const isLastWriteLogged = ({ deeds }: World): boolean => deeds.list.at(-1)?.entry !== undefined;
 
-/** Plans isolating the leader mid-write. It uses a transaction, because clients do not retry an unanswered raw write. */
+/** Plans isolating the leader mid-write. The key is transactional, because clients do not retry an unanswered raw write. */
 export function cutOffer(world: World): ActionOffer {
   const [client] = freeClients(world);
   if (client === undefined) return unavailable(noFreeClient());
@@ -72,7 +72,10 @@ export function cutOffer(world: World): ActionOffer {
   if (leader === undefined) return tooFewFollowers();
   const obstacle = writeObstacle(world, client, 'txn', [key]);
   if (obstacle !== null) return unavailable(obstacle);
-  const write = inTransaction(nextTransaction(world), { type: 'txn-put', key, value: BALANCE });
+  const pair = { key, value: BALANCE };
+  const write = world.dialect.convertsSamples
+    ? inTransaction(nextTransaction(world), { type: 'txn-put', ...pair })
+    : [{ type: 'put', ...pair, space: 'txn' } as const];
   const others = storesOf(world).filter((store) => store !== leader);
   const commands: Command[] = [
     ...requestCommands(client, write),

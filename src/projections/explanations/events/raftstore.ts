@@ -1,9 +1,9 @@
 // Builds the event list's lines for raftstore: proposals, reads, membership changes, splits, merges and hibernation.
 
 import { rich, t, type TextPart } from '../../../language/translate.ts';
-import { storeNode, type RegionId } from '../../../tikv/ids.ts';
+import { type NodeId, storeNode, type RegionId } from '../../../tikv/ids.ts';
 import { journalWords } from '../../topics/journal/journal-sentences.ts';
-import { listed, nodeName, series } from '../../state/format.ts';
+import { shown, listed, nodeName, series } from '../../state/format.ts';
 import type { Glyph } from '../../topics/wording/line.ts';
 import { regionErrorWords } from '../../topics/clients/region-error-words.ts';
 import {
@@ -16,6 +16,9 @@ import {
   type TableLine,
 } from './lines-table.ts';
 import { readMethodOf, stateIn, type ReadMethod } from '../../topics/cluster/replica-state.ts';
+import { isPlainTxnWrite } from '../../topics/transactions/plain-writes.ts';
+import type { World } from '../../state/world.ts';
+import type { Bytes } from '../../../base/bytes.ts';
 
 const regionLine = (glyph: Glyph, parts: readonly TextPart[]): TableLine =>
   namingRegion(replicationLine(glyph, parts));
@@ -57,8 +60,19 @@ export const raftstoreLines = {
     });
     return replicationLine('append', parts, index);
   },
-  'raftstore/read-served': ({ client, path, readIndex, region }, { world, node, name: store }) => {
+  'raftstore/read-served': (
+    { client, request, path, readIndex, region },
+    { world, node, name: store },
+  ) => {
     const method = readMethodOf(path, stateIn(world, { store: node, region }));
+    const key = keyCheckedBy(world, client, request);
+    if (key !== null) {
+      const parts = rich(
+        '{store} checked {key} for {client}’s write, {method, select, confirmed {after a majority confirmed its leadership} other {under its lease}}',
+        { store, key: shown(key), client, method },
+      );
+      return clientLine('read', parts);
+    }
     return clientLine('read', READS[method](store, nodeName(client), readIndex));
   },
   'raftstore/request-refused': ({ client, error, region }, { world, node, name: store }) => {
@@ -174,6 +188,15 @@ export const raftstoreLines = {
     return regionLine('commit', parts);
   },
 } satisfies LinesTable<'raftstore'>;
+
+/** Returns the key if this call is a plain write on a transactional key, which the leader reads before it proposes. */
+function keyCheckedBy({ clients }: World, client: NodeId, call: number): Bytes | null {
+  const operation = clients[client]?.open.find(({ calls }) => calls.includes(call));
+  const attempt = operation?.tries?.find((each) => each.call === call);
+  return operation && attempt?.type === 'prewrite' && isPlainTxnWrite(operation.request)
+    ? attempt.key
+    : null;
+}
 
 const WAKE_REASONS = {
   message: () => t('a message arrived for it'),

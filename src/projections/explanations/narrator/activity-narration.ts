@@ -7,7 +7,7 @@ import { journalWords } from '../../topics/journal/journal-sentences.ts';
 import { newestItem, type ActivityItem, type SingleEvent } from '../../state/activity.ts';
 import { asSentence, withoutPeriod } from '../../topics/wording/line.ts';
 import { explanationOf, itemText } from '../events/activity-words.ts';
-import { nodeName } from '../../state/format.ts';
+import { capital, nodeName } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { itemClaims, narrating, type Narration, type Wording } from './narration.ts';
 import type { Operation } from '../../state/clients.ts';
@@ -76,8 +76,9 @@ function splitDetail(single: SingleEvent): Wording | null {
   if (operation.outcome.status === 'failed' && operation.outcome.why.type === 'stale-reads-off')
     return { what, then: t('Stale reads are off.') };
   // Do not add “That is because” to a success, or to the `gave-up` text, which already contains “because”.
-  return operation.outcome.status === 'ok' || operation.outcome.why.type === 'gave-up'
-    ? { what, then: asSentence(detail) }
+  if (operation.outcome.status === 'ok') return { what, then: asSentence(detail) };
+  return operation.outcome.why.type === 'gave-up'
+    ? { what, then: asSentence(capital(detail)) }
     : { what, then: t('That is because {reason}.', { reason: detail }) };
 }
 

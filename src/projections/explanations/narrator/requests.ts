@@ -41,8 +41,10 @@ import { withLostWrite } from './lost-writes.ts';
 import { newestItem, type ActivityItem } from '../../state/activity.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
 import { lacksTimestamp } from '../../topics/transactions/plain-writes.ts';
-import { type Replica } from '../../state/raft.ts';
+import type { Replica } from '../../state/raft.ts';
 import { narrateHeldUpWrite } from './held-up-writes.ts';
+import { operationStatus } from '../../topics/clients/operation-status.ts';
+import { stuckFlight } from '../../pictures/cluster/client-waits.ts';
 
 export function requestStory(world: World, at: Micros, issued: UserCommand): Story | null {
   const clientOp = operationOfCommand(world, issued);
@@ -253,8 +255,31 @@ function narratePending(
             'The leader has added the write to its log, the list of all changes. Each store saves that log on its own disk.',
           ),
         )
-      : narrateSending(clientOp, key, leader);
+      : ((hasMessages ? null : narrateChecking(world, clientOp, key, leader)) ??
+        narrateSending(clientOp, key, leader));
   return clientBlocked(world, client, [region]) ?? withFaultNote(world, startedAt, narration);
+}
+
+/** Narrates what the leader does before it logs a write on a transactional key. A raw write is logged at once. */
+function narrateChecking(
+  world: World,
+  clientOp: Operation,
+  key: string,
+  leader: Replica | null,
+): Narration | null {
+  const { client, tries = [] } = clientOp;
+  const status = operationStatus(clientOp);
+  const call = tries.at(-1);
+  if (status.kind !== 'waiting' || status.store !== leader?.store) return null;
+  if (call?.type !== 'prewrite' || call.isAnswered || call.failure) return null;
+  if (stuckFlight(world, client, call.call) !== undefined) return null;
+  const { store, region } = leader;
+  return narrating('sending', 'watch', [{ type: 'leads', store, region }])(
+    t('{store} checks before it writes {key}.', { store: nodeName(store), key }),
+    t('It makes sure that it is still the leader, and that nobody else is changing {key}.', {
+      key,
+    }),
+  );
 }
 
 /** Narrates a write that no leader has added to its log yet. */

@@ -63,7 +63,7 @@ export const isOutOfReach = (world: World, client: NodeId, node: NodeId): boolea
   world.nodes[node]?.status !== 'up' || !canTalk(world, client, node);
 
 /** Finds a store call's request or response if it is held, lost, or waiting at a paused node. */
-function stuckFlight(world: World, client: NodeId, call: number): Flight | undefined {
+export function stuckFlight(world: World, client: NodeId, call: number): Flight | undefined {
   const since = world.nodes[client]?.bootedAt ?? 0;
   const matches = ({ kind, from, to, message, sentAt }: Flight): boolean =>
     (kind === 'client' ? from === client : kind === 'client-answer' && to === client) &&

@@ -18,6 +18,7 @@ import { stackKeys, type KeyStack } from './key-stacks.ts';
 import { newRow, type StepsRow } from './row.ts';
 import { isStepwise, stepRows } from './step-rows.ts';
 import { MODE_WORDS } from './step-words.ts';
+import { plainWriteRows } from './plain-write-rows.ts';
 
 export interface StepsTableOptions {
   /** Keys to show even if no transaction uses them. The last has the highest priority. */
@@ -126,6 +127,7 @@ function rowsOf(
   const others = [
     ...units.flatMap((unit) => startRow(world, unit)),
     ...incidentRows(world, units, [...histories.keys()], options.perspectiveAt),
+    ...plainWriteRows(units, histories),
     ...(options.extraRows ?? []),
   ];
   const allUnfolded = inOrder([...others, ...steps.flatMap(({ unfolded }) => unfolded)]);

@@ -1,7 +1,7 @@
 // Builds each key's history of versions and locks from the transaction log, and attributes each change to a step.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
-import type { Micros } from '../../../tikv/ids.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { isVersion, valueOf } from '../../state/mvcc.ts';
 import type { KeyEvent, TxnLogEntry } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
@@ -14,6 +14,8 @@ export interface HistoryVersion {
   readonly startTs: number;
   readonly commitTs: number;
   readonly value: Bytes | null;
+  /** The client that wrote the version outside a transaction. */
+  readonly writer?: NodeId;
 }
 
 export interface HistoryLock {
@@ -54,8 +56,9 @@ export function followKey(
     );
     step?.parts.push({ ...part, type: isPrewritten ? 'prewritten' : 'locked' });
   } else if (event.type === 'key/committed') {
-    const { commitTs, value } = event;
-    if (value !== undefined) versions.push({ n, startTs, commitTs, value });
+    const { commitTs, value, writer } = event;
+    if (value !== undefined)
+      versions.push({ n, startTs, commitTs, value, ...(writer && { writer }) });
     endLock(activeLock, owner, attempts, { ...part, type: 'committed', commitTs });
   } else if (activeLock) endLock(activeLock, owner, attempts, { ...part, type: 'unlocked' });
 }

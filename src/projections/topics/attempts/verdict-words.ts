@@ -17,7 +17,7 @@ export function verdictWords(verdict: SerialVerdict): Words {
     return [
       t('Loom cannot judge whether the result is serializable.'),
       t(
-        '{why, select, many {More than {most} transactions overlapped.} unknown {The outcome of one transaction is unknown.} other {It does not know all their steps.}}',
+        '{why, select, many {More than {most} transactions overlapped.} unknown {The outcome of one transaction is unknown.} plain {A write outside any transaction changed one of their keys while they ran.} other {It does not know all their steps.}}',
         { why: verdict.why, most: JUDGED_MAX },
       ),
     ];

@@ -2,13 +2,13 @@
 // same reads and the same result? An anomaly that a mode allows is not a failed safety check.
 // (transactions.md#the-verdict)
 
-import type { Bytes } from '../../../base/bytes.ts';
+import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import type { World } from '../../state/world.ts';
 import { accessesOf, cancelsOut, type KeyAccess } from './accesses.ts';
 import { anomalyOf, type Anomaly } from './anomalies.ts';
 import type { TxnAttempt } from './attempt.ts';
 import { txnHistoryOf } from './attempts.ts';
-import { fullHistory } from './key-histories.ts';
+import { type HistoryVersion, fullHistory } from './key-histories.ts';
 import { commitTsOf, newestOverlap, unitsOf, type WorkUnit } from './units.ts';
 
 /** The maximum number of transactions to check together. The check may try every order, and six already have 720 orders. */
@@ -18,7 +18,7 @@ export type SerialVerdict = Readonly<
   { /** The number of the record that ended the last transaction. */ n: number } & (
     | { type: 'serial'; order: readonly string[]; aborted: readonly string[] }
     | { type: 'wrong'; anomaly: Anomaly }
-    | { type: 'unjudged'; why: 'many' | 'unknown' | 'unseen' }
+    | { type: 'unjudged'; why: 'many' | 'unknown' | 'unseen' | 'plain' }
   )
 >;
 
@@ -44,8 +44,13 @@ export function judgeUnits(world: World, units: readonly WorkUnit[]): SerialVerd
   const attempts = units.flatMap((unit) => unit.attempts);
   const keys = [...new Set(attempts.flatMap(({ writes }) => writes.map(([key]) => key)))];
   const firstTs = Math.min(...attempts.map(({ startTs }) => startTs ?? Infinity));
+  const plainWrites = plainWritesAfter(world, attempts, firstTs);
+  if (plainWrites.some((write) => write.n < n)) return { n, type: 'unjudged', why: 'plain' };
+  // A plain write that came after the last transaction is not part of their result.
+  const lastTs = (key: Bytes): number =>
+    (plainWrites.find((write) => write.key === key)?.commitTs ?? Infinity) - 1;
   const start = new Map(keys.map((key) => [key, valueAt(world, key, firstTs)]));
-  const end = new Map(keys.map((key) => [key, valueAt(world, key, Infinity)]));
+  const end = new Map(keys.map((key) => [key, valueAt(world, key, lastTs(key))]));
   const accesses = units.flatMap((unit) => accessesOf(world, unit, keys));
   const committed = units
     .filter(({ status }) => status === 'committed')
@@ -59,6 +64,22 @@ export function judgeUnits(world: World, units: readonly WorkUnit[]): SerialVerd
     order: order.map(({ name }) => name),
     aborted: aborted.map(({ name }) => name),
   };
+}
+
+/** Returns the plain writes after timestamp `ts` on the keys that these transactions used, each key's oldest first. */
+function plainWritesAfter(
+  world: World,
+  attempts: readonly TxnAttempt[],
+  ts: number,
+): (HistoryVersion & { readonly key: Bytes })[] {
+  const steps = attempts.flatMap((attempt) => attempt.steps);
+  const isUsed = (key: Bytes): boolean =>
+    steps.some(({ keys, range }) => keys.includes(key) || (range && isInRange(key, range)));
+  return [...txnHistoryOf(world).keys].flatMap(([key, { versions }]) =>
+    versions
+      .filter(({ writer, commitTs }) => writer !== undefined && commitTs > ts && isUsed(key))
+      .map((version) => ({ ...version, key })),
+  );
 }
 
 /** Checks that all relevant steps are known. External client libraries hide some, and the log drops old transactions. */

@@ -13,6 +13,7 @@ import {
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { spaceOfRequest } from '../../../tikv/client/request.ts';
 
 /** An iterator's state: the key passed to Seek, and the number of keys requested since then. */
 export interface Cursor extends MapKey {
@@ -28,7 +29,7 @@ export function newestScan(world: World): (Cursor & { readonly op: number }) | n
     if (request.type !== 'scan' && request.type !== 'txn-scan') continue;
     if (outcome?.status !== 'ok' || outcome.result.type !== 'scan') continue;
     const found = outcome.result.pairs.map(([key]) => key);
-    const space = request.type === 'scan' ? 'raw' : 'txn';
+    const space = spaceOfRequest(request);
     const isFresh = op === ended.at(-1)?.op;
     return {
       op,
