@@ -219,6 +219,7 @@ const FINDERS: Readonly<Record<NarrationKind, readonly Finder[]>> = {
   joined: [pdOutage],
   filled: [filling],
 
+  timestamp: [unusualRequest],
   sending: [unusualRequest],
   copying: [unusualRequest],
   written: [writtenEntry],
