@@ -187,7 +187,7 @@ describe('errors give the problem, its position and the valid choices', () => {
     ['kill s1 s2', 's2', '`s2`: kill NODE'],
     ['put a b c', 'c', 'put it in quotes'],
     ['split m --tnx', '--tnx', 'Did you mean `--txn`?'],
-    ['inorder', 'inorder', 'Did you mean `in-order`?'],
+    ['manualtime', 'manualtime', 'Did you mean `manual-time`?'],
     ['why did s2 step down', 's2', 'Ask about one thing'],
     ['why ann x', 'x', 'key KEY'],
     ['undo undo', 'undo', '`undo`: undo'],

@@ -49,7 +49,7 @@ test('no two commands share a name or an alias', () => {
 
 test('help explains a command, corrects a typo and lists all commands', () => {
   expect(helpText('del')).toBe(
-    'delete KEY\nDeletes a key and its value.\nAlso: del\nTry: delete ann',
+    'delete KEY [--raw|--txn]\nDeletes a key and its value.\nAlso: del\nTry: delete ann',
   );
   expect(helpText('partion')).toContain('Did you mean `partition`?');
   expect(helpText(null)).toContain('  partition NODE,NODE|NODE,NODE [--oneway]');

@@ -7,7 +7,7 @@ test.each([
   ['kill', 'NODE [at STEP]'],
   ['KILL s1 ', '[at STEP]'],
   ['kill s1 at', ''],
-  ['c2: set "first name"', 'VALUE'],
+  ['c2: set "first name"', 'VALUE [--raw|--txn]'],
   ['pd-ctl tso', '[TIMESTAMP]'],
   ['histories name', 'NUMBER NAME'],
   ['wait until', '{EXPRESSION} [within DURATION]'],

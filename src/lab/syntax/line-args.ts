@@ -286,8 +286,12 @@ export class Args {
     return { token, space: this.kindOf(token.bytes) };
   }
 
-  /** Removes `--raw` or `--txn` from the remaining words, and keeps it in `namedKind`. */
-  readKind(): void {
+  /**
+   * Removes `--raw` or `--txn` from the remaining words, and keeps it in `namedKind`. If the command needs all the
+   * words that are left, such a word is a key or a value.
+   */
+  readKind(needed = 0): void {
+    if (this.#tokens.length - this.#next <= needed) return;
     const isRaw = !this.isFirstEdition && this.flag('raw');
     const isTxn = this.flag('txn');
     if (isRaw && isTxn) throw new LineProblem(t('Use either --raw or --txn, not both.'), null);

@@ -29,12 +29,12 @@ const requestParser =
 
 /**
  * Builds the parser of put, get, delete or scan, which act on a key as the kind that it is. In an open transaction,
- * they are its statements.
+ * they are its statements. `words` is the number of arguments that the command needs.
  */
 const basicParser =
-  (parse: (args: Args) => BasicRequest): Verb['read'] =>
+  (words: number, parse: (args: Args) => BasicRequest): Verb['read'] =>
   (args, client) => {
-    if (!args.isFirstEdition) args.readKind();
+    if (!args.isFirstEdition) args.readKind(words);
     const request = parse(args);
     const isStatement = args.names.isInTransaction?.(client) === true && !isRawOnly(request);
     if (isStatement && args.namedKind === 'raw')
@@ -55,9 +55,9 @@ const basicParser =
 
 /** Builds the parser of a request that exists only for raw keys. */
 const rawParser =
-  (parse: (args: Args) => ClientRequest): Verb['read'] =>
+  (words: number, parse: (args: Args) => ClientRequest): Verb['read'] =>
   (args, client) => {
-    if (!args.isFirstEdition) args.readKind();
+    if (!args.isFirstEdition) args.readKind(words);
     const request = parse(args);
     const keys = keysNamed(request);
     const txnKey = keys.find((each) => args.kindOf(each) === 'txn');
@@ -100,7 +100,7 @@ export const DATA_VERBS: readonly Verb[] = [
         'Writes a key and its value. It takes no lock, so in a pessimistic transaction, lock the key first. Like get, delete, scan and split, it treats a key as the kind that it is, unless --raw or --txn names one.',
       ),
     example: 'put ann 43',
-    read: basicParser((args) => ({ type: 'put', key: key(args), value: args.bytes('value') })),
+    read: basicParser(2, (args) => ({ type: 'put', key: key(args), value: args.bytes('value') })),
   },
   {
     usage: 'get KEY [--path lease|read-index|replica] [--store STORE] [--raw|--txn]',
@@ -109,7 +109,7 @@ export const DATA_VERBS: readonly Verb[] = [
         'Reads a key. The leader first makes sure that it is still the leader, by asking a majority or by its lease. A lease read can be stale if a clock jumps, or if an abandoned leadership transfer takes effect late.',
       ),
     example: 'get ann',
-    read: basicParser((args) => {
+    read: basicParser(1, (args) => {
       const read = readPath(args);
       const wanted = key(args);
       args.refuseOptions(['stale', 'max-stale'], t('For a stale read, use: read ann --stale 3s'));
@@ -121,7 +121,7 @@ export const DATA_VERBS: readonly Verb[] = [
     usage: 'delete KEY [--raw|--txn]',
     what: () => t('Deletes a key and its value.'),
     example: 'delete ann',
-    read: basicParser((args) => ({ type: 'delete', key: key(args) })),
+    read: basicParser(1, (args) => ({ type: 'delete', key: key(args) })),
   },
   {
     usage:
@@ -132,7 +132,7 @@ export const DATA_VERBS: readonly Verb[] = [
         { limit: SCAN_LIMIT },
       ),
     example: 'scan a z limit 10',
-    read: basicParser((args) => {
+    read: basicParser(1, (args) => {
       const read = readPath(args);
       // Engine version 1 parses `--reverse` and `--keys-only` as keys.
       const has = (flag: string): boolean => !args.isFirstEdition && args.flag(flag);
@@ -148,7 +148,7 @@ export const DATA_VERBS: readonly Verb[] = [
         'Writes several raw keys. The keys of one Region are written in one log entry, but the whole batch is not atomic.',
       ),
     example: 'batch-put ann 43 bob 7',
-    read: rawParser((args) => ({ type: 'batch-put', pairs: pairsOf(args) })),
+    read: rawParser(2, (args) => ({ type: 'batch-put', pairs: pairsOf(args) })),
   },
   {
     usage: 'batch-get KEY… [--raw|--txn]',
@@ -157,13 +157,13 @@ export const DATA_VERBS: readonly Verb[] = [
         'Reads several keys, with one request per Region. For transactional keys, it is the same as read.',
       ),
     example: 'batch-get ann bob',
-    read: rawParser((args) => ({ type: 'batch-get', keys: args.keys() })),
+    read: rawParser(1, (args) => ({ type: 'batch-get', keys: args.keys() })),
   },
   {
     usage: 'batch-delete KEY… [--raw]',
     what: () => t('Deletes several raw keys, with one request per Region.'),
     example: 'batch-delete ann bob',
-    read: rawParser((args) => ({ type: 'batch-delete', keys: args.keys() })),
+    read: rawParser(1, (args) => ({ type: 'batch-delete', keys: args.keys() })),
   },
   {
     usage: 'delete-range FROM TO [--raw|--txn]',
@@ -190,7 +190,7 @@ export const DATA_VERBS: readonly Verb[] = [
         'Compare and swap on a raw key: writes the new value only if the key has the old one, or with --absent only if it does not exist.',
       ),
     example: 'cas ann --absent 43',
-    read: rawParser((args) => {
+    read: rawParser(3, (args) => {
       const absent = args.flag('absent');
       const name = key(args);
       const previous = absent ? null : args.bytes('old-value');

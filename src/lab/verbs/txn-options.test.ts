@@ -114,12 +114,20 @@ test('a flag that would be ignored or parsed as a key is rejected with its posit
     ['read a --nowait', '--nowait'],
     ['locks --all', '--all'],
     ['history --txn', '--txn'],
-    ['region keys a --raw', '--raw'],
+    ['region keys a --hex', '--hex'],
   ] as const) {
     const answer = await lab.run(line);
     expect.soft(answer.ok || line.slice(answer.from ?? 0, answer.to ?? 0), line).toBe(word);
   }
-  await run('put --a --b', 'get --a', "scan a '--z'", 'region key --txn a', 'split --txn m');
+  await run(
+    'put --a --b',
+    'put --raw --txn',
+    'get --txn',
+    'get --a',
+    "scan a '--z'",
+    'region key --txn a',
+    'split --txn m',
+  );
 });
 
 test('a read that falls back to another path reports who served it and why', async () => {
