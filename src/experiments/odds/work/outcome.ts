@@ -118,7 +118,8 @@ export function conditionVocabulary(
   verdicts: () => readonly InvariantStatus[],
 ): Vocabulary {
   const base = vocabularyOf(context);
-  return { ...base, functions: { ...base.functions, broken: brokenFunction(verdicts) } };
+  const functions = { ...base.functions, broken: brokenFunction(verdicts) };
+  return { ...base, functions, readsNumbers: () => context.world.dialect.readsNumbers };
 }
 
 export function readCondition(text: string): Read<TimedOutcome> {

@@ -12,20 +12,24 @@ import type { World } from '../../state/world.ts';
 import { isCatchingUp, storeAtRisk } from './recovery-risks.ts';
 import { recoveredRangesOf, type RecoveredRange } from './recovery-survivors.ts';
 import { forecastTransactions, type TxnForecast } from './recovery-transactions.ts';
+import { isAutocommit, spaceOfRequest } from '../../../tikv/client/request.ts';
 
 /** A key and its value. A null value is a delete. */
 type Write = readonly [key: Bytes, value: Bytes | null];
 
-export interface LostWrite {
+interface PlainWrite {
   readonly space: KeySpace;
   readonly key: Bytes;
   /** Null for a delete. */
   readonly value: Bytes | null;
+}
+
+export interface LostWrite extends PlainWrite {
   readonly client: NodeId;
   readonly confirmedAt: Micros;
-  /** The client operation number. Set only for raw writes. */
+  /** The client operation number. Set only for plain writes. */
   readonly op: number | null;
-  /** The transaction name. Set only for transactional writes. */
+  /** The transaction name. Null for a plain write. */
   readonly txn: string | null;
 }
 
@@ -44,11 +48,11 @@ export interface RegionForecast {
   readonly isCatchingUp: boolean;
   /** The confirmed writes that will be lost, oldest first. */
   readonly lost: readonly LostWrite[];
-  /** Raw writes that took effect and will be lost, but have not been confirmed to any client. */
+  /** Plain writes that took effect and will be lost, but have not been confirmed to any client. */
   readonly unconfirmed: readonly Write[];
   /** The raw keys that will change, with the value that each goes back to. */
   readonly reverts: readonly Write[];
-  /** Raw writes in the survivor's log that were never confirmed, and will take effect. */
+  /** Plain writes in the survivor's log that were never confirmed, and will take effect. */
   readonly appearing: readonly Write[];
   /** True if `lost` may be incomplete, because some writes are too old to trace or came from an external program. */
   readonly hasMore: boolean;
@@ -122,19 +126,20 @@ function forecastRegion(
   const isInside = ([key]: Write): boolean => holds(range, 'raw', key);
   const entries = world.recovery.applied.filter((entry) => lacksWithin(region, log, entry));
   const writes = entries.flatMap((entry) =>
-    rawWritesOf(entry)
-      .filter(isInside)
-      .map(([key, value]) => ({ key, value, by: writerOf(operations, entry, key, value) })),
+    plainWritesOf(entry)
+      .filter(({ space, key }) => holds(range, space, key))
+      .map((write) => ({ ...write, by: writerOf(operations, entry, write) })),
   );
-  const confirmedRaw = writes.flatMap(({ key, value, by }): LostWrite[] => {
+  const confirmed = writes.flatMap(({ by, ...write }): LostWrite[] => {
     if (by?.outcome?.status !== 'ok') return [];
     const { client, endedAt, op } = by;
-    return [{ space: 'raw', key, value, client, confirmedAt: endedAt ?? 0, op, txn: null }];
+    return [{ ...write, client, confirmedAt: endedAt ?? 0, op, txn: null }];
   });
   const isUntrackedTxnWrite = ({ content }: AppliedEntry): boolean => {
     if (content.type === 'delete-range') return content.space === 'txn';
     return (
       content.type === 'txn' &&
+      content.plain === undefined &&
       (content.does === 'commit' || content.does === 'prewrite' || content.does === 'push') &&
       content.keys.some((key) => holds(range, 'txn', key)) &&
       !world.transactions.list.some(({ startTs }) => startTs === content.startTs)
@@ -149,14 +154,17 @@ function forecastRegion(
     isSalvaged,
     atRiskOn: storeAtRisk(world, range, gone),
     isCatchingUp: entries.length > 0 && isCatchingUp(world, region, gone),
-    lost: [...confirmedRaw, ...txnWrites.filter(({ key }) => holds(range, 'txn', key))].toSorted(
+    lost: [...confirmed, ...txnWrites.filter(({ key }) => holds(range, 'txn', key))].toSorted(
       (a, b) => a.confirmedAt - b.confirmedAt,
     ),
     unconfirmed: writes
-      .filter(({ by }) => by !== undefined && by.outcome?.status !== 'ok')
+      .filter(({ by }) => by !== undefined && by.outcome?.status !== 'ok' && !willRetry(by))
       .map(({ key, value }) => [key, value]),
     reverts: [...reverts].toReversed(),
-    appearing: appearingIn(world, pending, reverts).filter(isInside),
+    appearing: [
+      ...appearingIn(world, pending, reverts).filter(isInside),
+      ...pending.flatMap(txnWritesIn).filter(([key]) => holds(range, 'txn', key)),
+    ],
     hasMore:
       writes.some(({ by }) => by === undefined) ||
       entries.some(isUntrackedTxnWrite) ||
@@ -164,17 +172,30 @@ function forecastRegion(
   };
 }
 
-export const rawWritesOf = ({ content, before }: AppliedEntry): readonly Write[] =>
-  content.type === 'delete-range' ? before.map(([key]) => [key, null]) : writesIn(content);
+/** A client sends an unanswered write of a transactional key again, so losing its entry does not lose the write. */
+const willRetry = ({ request, outcome, abandoned }: Operation): boolean =>
+  isAutocommit(request) && outcome === null && !abandoned;
+
+const txnWritesIn = (content: EntryContent): Write[] =>
+  content.type === 'txn' && content.plain ? [[content.plain.key, content.plain.value]] : [];
+
+/** Returns what an entry wrote outside any transaction. */
+export function plainWritesOf({ content, before }: AppliedEntry): PlainWrite[] {
+  if (content.type === 'txn')
+    return txnWritesIn(content).map(([key, value]) => ({ space: 'txn', key, value }));
+  return content.type === 'delete-range'
+    ? before.map(([key]) => ({ space: 'raw', key, value: null }))
+    : writesIn(content).map(([key, value]) => ({ space: 'raw', key, value }));
+}
 
 /** Finds the client operation that requested this write and was in progress when the entry was applied. */
 function writerOf(
   operations: readonly Operation[],
   { at }: AppliedEntry,
-  key: Bytes,
-  value: Bytes | null,
+  { space, key, value }: PlainWrite,
 ): Operation | undefined {
   const isWriter = ({ request }: Operation): boolean => {
+    if (spaceOfRequest(request) !== space) return false;
     switch (request.type) {
       case 'put':
       case 'cas':

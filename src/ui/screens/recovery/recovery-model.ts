@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import { endsOf } from '../../../projections/pictures/cluster/rows.ts';
 import {
   forecastRecovery,
-  rawWritesOf,
+  plainWritesOf,
   transactionsHarmedIn,
   type LostWrite,
   type RecoveryForecast,
@@ -86,12 +86,12 @@ export function lossSentences({ recovery: { run, losses } }: World): string[] {
     .filter(({ at }) => at >= (run?.stages[0]?.at ?? Infinity))
     .flatMap(({ keys, entries }) => entries.map((entry) => ({ range: keys, entry })));
   const writes = lost.flatMap(({ range, entry }) =>
-    rawWritesOf(entry)
-      .filter(([key]) => regionHolds(range, boundOf('raw', key)))
-      .map(([key, value]) => writeWords(key, value)),
+    plainWritesOf(entry)
+      .filter(({ space, key }) => regionHolds(range, boundOf(space, key)))
+      .map(({ key, value }) => writeWords(key, value)),
   );
   const txnKeys = lost.flatMap(({ range, entry: { content } }) =>
-    content.type === 'txn' && content.does !== 'collect'
+    content.type === 'txn' && content.does !== 'collect' && content.plain === undefined
       ? content.keys.filter((key) => regionHolds(range, boundOf('txn', key)))
       : [],
   );

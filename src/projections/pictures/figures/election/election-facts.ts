@@ -12,6 +12,7 @@ import { dataOf, type StoreData } from '../kit/store-data.ts';
 import { cutOffs, type CutOff } from './cut-offs.ts';
 import { timerSpans, type TimerSpan, type TimerWait } from './timer-spans.ts';
 import { isOpen, voteRounds, winnersOf, type VoteRound } from './vote-rounds.ts';
+import { putIn } from '../kit/entry-put.ts';
 
 export interface ElectionStore {
   readonly store: NodeId;
@@ -184,9 +185,9 @@ export function electionFacts(run: FigureRun, options: FigureOptions): ElectionF
   const heals = cuts.map((cut) => cut.to ?? from);
   const to = Math.min(now, Math.max(...changes, ...heals) + TAIL);
   const newestPut = world.recovery.applied.findLast(
-    (each) => each.region.id === region && each.content.type === 'put',
-  )?.content;
-  const showsData = show.includes('only-stores') && newestPut?.type === 'put';
+    (each) => each.region.id === region && putIn(each.content) !== null,
+  );
+  const showsData = show.includes('only-stores') && newestPut !== undefined;
   return {
     now,
     from,
@@ -211,7 +212,7 @@ export function electionFacts(run: FigureRun, options: FigureOptions): ElectionF
     hasMajority: regionStatus(world, region).kind !== 'no-majority',
     hasPreVote: world.settings['raftstore.prevote'],
     client: show.includes('client') ? clientOf(world, { from, to }) : null,
-    data: showsData ? dataOf(world, replicas, newestPut.key) : null,
+    data: showsData ? dataOf(world, replicas, putIn(newestPut.content)) : null,
     show,
     highlight,
   };

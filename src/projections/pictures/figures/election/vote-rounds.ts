@@ -18,6 +18,7 @@ import {
 } from '../../../state/membership.ts';
 import type { World } from '../../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
+import { putIn } from '../kit/entry-put.ts';
 
 export type VoteRefusal =
   /** The candidate's log is behind the voter's. `key` is the key of the newest write that it lacks, if known. */
@@ -146,9 +147,9 @@ function refusalOf(tally: Tally, voter: NodeId, event: Answer): VoteRefusal | nu
   const log = world.replicas[voter]?.[region]?.log;
   const isSameLog = log !== undefined && entryAt(log, myIndex)?.term === myTerm;
   const missing = (isSameLog ? log.entries : []).findLast(
-    (entry) => entry.index > index && entry.index <= myIndex && entry.content.type === 'put',
-  )?.content;
-  return { kind: 'old-log', key: missing?.type === 'put' ? missing.key : null };
+    (entry) => entry.index > index && entry.index <= myIndex && putIn(entry.content) !== null,
+  );
+  return { kind: 'old-log', key: (missing && putIn(missing.content))?.key ?? null };
 }
 
 function recordAnswer(tally: Tally, voter: NodeId, at: Micros, event: Answer): void {

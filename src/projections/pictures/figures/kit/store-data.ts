@@ -1,4 +1,4 @@
-// Finds the value of one raw key in each store's applied data, and describes whether the stores agree.
+// Finds the value of one key in each store's applied data, and describes whether the stores agree.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import { rich, t } from '../../../../language/translate.ts';
@@ -8,6 +8,7 @@ import type { Replica } from '../../../state/raft.ts';
 import type { World } from '../../../state/world.ts';
 import { replicaKey } from '../../cluster/replica-keys.ts';
 import { asSuccess, asWarning, verdict, type FigureVerdict } from './figure.ts';
+import type { MapKey } from '../../../topics/pd/ordered-map.ts';
 
 export interface StoreValue {
   readonly store: NodeId;
@@ -21,13 +22,14 @@ export interface StoreData {
   readonly stores: readonly StoreValue[];
 }
 
-export function storeValueOf(world: World, replica: Replica, key: Bytes | null): StoreValue {
-  const { state, value } = replicaKey(world, replica, { space: 'raw', key: key ?? '' }, world.at);
+export function storeValueOf(world: World, replica: Replica, name: MapKey | null): StoreValue {
+  const { state, value } = replicaKey(world, replica, name ?? { space: 'raw', key: '' }, world.at);
   return { store: replica.store, applied: replica.applied, value: state !== 'not-kept' && value };
 }
 
-export function dataOf(world: World, replicas: readonly Replica[], key: Bytes | null): StoreData {
-  return { key, stores: replicas.map((replica) => storeValueOf(world, replica, key)) };
+export function dataOf(world: World, replicas: readonly Replica[], name: MapKey | null): StoreData {
+  const stores = replicas.map((replica) => storeValueOf(world, replica, name));
+  return { key: name?.key ?? null, stores };
 }
 
 export function dataWords({ key }: StoreData, { value, applied }: StoreValue): string {

@@ -6,6 +6,7 @@ import type { Operation } from '../../../state/clients.ts';
 import type { FigureRun } from '../kit/run.ts';
 import type { FigureEntry } from './replica-logs.ts';
 import { isSetupOp } from '../../../state/samples.ts';
+import { spaceOfRequest } from '../../../../tikv/client/request.ts';
 
 export interface ClientWrite {
   readonly client: NodeId;
@@ -36,7 +37,8 @@ export function clientWritesOf({ world, records }: FigureRun, region: RegionId):
     if (operation?.request.type !== 'put' || writes.has(operation.op)) continue;
     if (isSetupOp(world, operation.op)) continue;
     const { key, value } = operation.request;
-    const entry = { index, term, content: { type: 'put', key, value } } as const;
+    const space = spaceOfRequest(operation.request);
+    const entry: FigureEntry = { index, term, content: { type: 'put', key, value }, space };
     writes.set(operation.op, { client, entry, heard: resultOf(operation) });
   }
   return [...writes.values()];

@@ -3,7 +3,7 @@
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { canDecide, leaderOf } from '../../../topics/cluster/selectors.ts';
 import type { World } from '../../../state/world.ts';
-import { holds, isSameEntry, isWrite, rememberedAt } from './replica-logs.ts';
+import { figureEntryOf, holds, isSameEntry, isWrite, rememberedAt } from './replica-logs.ts';
 import type { FigureEntry, ReplicaLog } from './replica-logs.ts';
 
 /** The logs of one Region. */
@@ -47,7 +47,7 @@ export function regionLogsOf(
   const applied = world.recovery.applied
     .slice(-MAX_APPLIED)
     .filter((each) => each.region.id === region)
-    .map(({ index, term, content }) => ({ index, term, content }));
+    .map(figureEntryOf);
   return { world, region, logs, applied };
 }
 
@@ -71,7 +71,7 @@ const recoveryLosses = ({ world, region }: RegionLogs): FigureEntry[] =>
   world.recovery.losses
     .flatMap(({ entries }) => entries)
     .filter((each) => each.region.id === region)
-    .map(({ index, term, content }) => ({ index, term, content }));
+    .map(figureEntryOf);
 
 export function entryOutcomeOf(group: RegionLogs, entry: FigureEntry): EntryOutcome {
   const { world, region, logs } = group;

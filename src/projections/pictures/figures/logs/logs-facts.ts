@@ -1,6 +1,5 @@
 // Computes the Logs figure's data: a row per replica, a column per recent entry, and the entry to summarize.
 
-import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../../tikv/raftstore/bootstrap.ts';
 import { canTalk, hasCuts } from '../../../topics/cluster/reach.ts';
@@ -25,6 +24,7 @@ import { logColumnsOf, type LogsColumn } from './logs-columns.ts';
 import { forecastsOf, type VoteForecast } from './next-winners.ts';
 import { isSameEntry, isWrite, logsOf, type ReplicaLog } from './replica-logs.ts';
 import { readOf, regionOfRead, type NewestRead } from './newest-read.ts';
+import type { MapKey } from '../../../topics/pd/ordered-map.ts';
 
 export interface LogsRow {
   readonly store: NodeId;
@@ -182,8 +182,8 @@ function termsIn(columns: readonly LogsColumn[]): number[] {
     .toSorted((a, b) => a - b);
 }
 
-const keyOf = (outcome: EntryOutcome | null): Bytes | null =>
-  outcome?.entry.content.type === 'put' ? outcome.entry.content.key : null;
+const keyOf = (outcome: EntryOutcome | null): MapKey | null =>
+  outcome?.entry.content.type === 'put' ? { space: outcome.entry.space, key: outcome.entry.content.key } : null;
 
 function singleLog(logs: readonly ReplicaLog[], highlight: readonly string[]): ReplicaLog[] {
   const marked = logs.filter(({ store }) => highlight.includes(`store:${store}`));

@@ -1,4 +1,4 @@
-// Finds the newest raw read or write for the Logs figure, with each store's applied value and what the read waits for.
+// Finds the newest plain read or write for the Logs figure, with each store's applied value and what the read waits for.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
@@ -9,6 +9,8 @@ import type { Operation, CallAttempt } from '../../../state/clients.ts';
 import { entryAt } from '../../../state/log-window.ts';
 import type { World } from '../../../state/world.ts';
 import type { ReplicaLog } from './replica-logs.ts';
+import type { MapKey } from '../../../topics/pd/ordered-map.ts';
+import { spaceOfRequest } from '../../../../tikv/client/request.ts';
 
 export interface ReadStore extends StoreValue {
   readonly isLeader: boolean;
@@ -27,35 +29,36 @@ export interface NewestRead {
   readonly isIndexOnItsWay: boolean;
 }
 
-function newestOf({ clients }: World): Pick<NewestRead, 'operation' | 'key'> {
+function newestOf({ clients }: World): { operation: Operation | null; name: MapKey | null } {
   const operation = Object.values(clients)
     .flatMap(({ open, ended }) => [...ended.slice(-1), ...open])
     .filter(({ request }) => request.type === 'get' || request.type === 'put')
     .toSorted((a, b) => a.op - b.op)
     .at(-1);
   if (operation === undefined || !('key' in operation.request))
-    return { operation: null, key: null };
+    return { operation: null, name: null };
   // Copy the operation, because the world mutates it in place and the figure's data must not change.
   const tries = (operation.tries ?? []).map((each) => ({ ...each }));
-  return { operation: { ...operation, tries }, key: operation.request.key };
+  const name = { space: spaceOfRequest(operation.request), key: operation.request.key };
+  return { operation: { ...operation, tries }, name };
 }
 
 export function regionOfRead(world: World): RegionId | null {
-  const { key } = newestOf(world);
-  return key === null ? null : regionAt(mapRegions(world), boundOf('raw', key));
+  const { name } = newestOf(world);
+  return name && regionAt(mapRegions(world), boundOf(name.space, name.key));
 }
 
 export function readOf(world: World, logs: readonly ReplicaLog[]): NewestRead {
-  const { operation, key } = newestOf(world);
+  const { operation, name } = newestOf(world);
   const attempt = operation?.request.type === 'get' ? (operation.tries?.at(-1) ?? null) : null;
   const stores = logs.map(({ replica }): ReadStore => {
     const { role, term, commit, log } = replica;
     const isLeader = role === 'leader';
     const hasCommittedInTerm = (entryAt(log, commit)?.term ?? term) === term;
-    return { ...storeValueOf(world, replica, key), isLeader, term, commit, hasCommittedInTerm };
+    return { ...storeValueOf(world, replica, name), isLeader, term, commit, hasCommittedInTerm };
   });
   const isIndexOnItsWay = world.flights.some(
     ({ kind, to }) => kind === 'read-index-answer' && to === attempt?.store,
   );
-  return { operation, key, stores, attempt, isIndexOnItsWay };
+  return { operation, key: name?.key ?? null, stores, attempt, isIndexOnItsWay };
 }

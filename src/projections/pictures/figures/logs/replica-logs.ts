@@ -7,11 +7,20 @@ import { entryAt } from '../../../state/log-window.ts';
 import type { LogEntry, Replica } from '../../../state/raft.ts';
 import type { FigureRun } from '../kit/run.ts';
 import { isSetupEntry } from '../../../topics/raft/setup-entry.ts';
+import { shownContent } from '../../../topics/raft/shown-content.ts';
+import { spaceOfWrite } from '../kit/entry-put.ts';
+import type { KeySpace } from '../../../../tikv/raftstore/key-space.ts';
 
 /** A log entry as the figure shows it. The index and term together identify the entry. */
 export type FigureEntry = Pick<LogEntry, 'index' | 'term' | 'content'> & {
+  /** The kind of key, if the entry is a put or a delete. */
+  readonly space: KeySpace;
   readonly isSetup?: true;
 };
+
+export function figureEntryOf({ index, term, content }: Omit<LogEntry, 'digest'>): FigureEntry {
+  return { index, term, content: shownContent(content), space: spaceOfWrite(content) };
+}
 
 export interface ReplicaLog {
   readonly store: NodeId;
@@ -74,8 +83,7 @@ export function logsOf(run: FigureRun, region: RegionId, start: number): Replica
 export function rememberedAt({ replica, isSetup }: ReplicaLog, index: number): FigureEntry | null {
   const entry = entryAt(replica.log, index);
   if (entry === null) return null;
-  const { term, content } = entry;
-  return { index, term, content, ...(isSetup(entry) && { isSetup: true }) };
+  return { ...figureEntryOf(entry), ...(isSetup(entry) && { isSetup: true }) };
 }
 
 export const isSameEntry = (a: FigureEntry | null, b: FigureEntry | null): boolean =>

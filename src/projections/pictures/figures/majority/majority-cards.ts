@@ -15,6 +15,9 @@ import type { Replica } from '../../../state/raft.ts';
 import { linkKey } from '../../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
 import type { LoggedPut } from './majority-groups.ts';
+import { putIn } from '../kit/entry-put.ts';
+import type { MapKey } from '../../../topics/pd/ordered-map.ts';
+import type { EntryContent } from '../../../../tikv/raftstore/event.ts';
 
 /** A store's newest value for the key: `open` if uncommitted, `missed` if the store lacks the last committed write. */
 export interface ValueCopy {
@@ -44,11 +47,17 @@ export interface StoreCard {
   readonly atPd: StoreState | null;
 }
 
+/** Returns the value that an entry puts into this key, or null if it puts none. */
+function valuePut(content: EntryContent, { space, key }: MapKey): Bytes | null {
+  const put = putIn(content);
+  return put?.space === space && put.key === key ? put.value : null;
+}
+
 /** Finds a key's last applied value in the journal, because a snapshot or compaction may have removed its entry. */
 function appliedValue(
   { records }: FigureRun,
   { region, applied }: Replica,
-  key: Bytes,
+  key: MapKey,
 ): Bytes | null {
   const terms = new Map<number, number>();
   let newest: { index: number; value: Bytes } | null = null;
@@ -57,9 +66,10 @@ function appliedValue(
       terms.set(event.index, event.term);
     if (event.type !== 'raftstore/entries-taken' || event.region !== region) continue;
     for (const { index, term, content } of event.entries) {
-      if (content.type !== 'put' || content.key !== key || terms.get(index) !== term) continue;
+      const value = valuePut(content, key);
+      if (value === null || terms.get(index) !== term) continue;
       if (index <= applied && index > (newest?.index ?? 0))
-        newest = { index, value: content.value };
+        newest = { index, value };
     }
   }
   return newest?.value ?? null;
@@ -68,17 +78,17 @@ function appliedValue(
 function copyOf(
   run: FigureRun,
   replica: Replica,
-  key: Bytes,
+  key: MapKey,
   committed: LoggedPut | null,
 ): ValueCopy {
   const { world } = run;
   const last = lastIndexOf(world, replica);
   const newestPut = replica.log.entries.findLast(
-    ({ index, content }) => index <= last && content.type === 'put' && content.key === key,
+    ({ index, content }) => index <= last && valuePut(content, key) !== null,
   );
-  const wanted = committed?.key === key ? committed : null;
-  if (newestPut?.content.type === 'put') {
-    const { value } = newestPut.content;
+  const wanted = committed?.space === key.space && committed.key === key.key ? committed : null;
+  if (newestPut !== undefined) {
+    const value = valuePut(newestPut.content, key);
     const isWanted = newestPut.index === wanted?.index && newestPut.term === wanted.term;
     if (isWanted) return { value, state: 'current' };
     if (newestPut.index < (wanted?.index ?? 0)) return { value, state: 'missed' };
@@ -116,7 +126,7 @@ interface CardsOptions {
   readonly region: RegionId;
   /** Whether stores without a replica get a card too. */
   readonly hasAll: boolean;
-  readonly key: Bytes | null;
+  readonly key: MapKey | null;
   readonly committed: LoggedPut | null;
 }
 

@@ -26,6 +26,8 @@ import {
   type ElectingGroup,
   type SavedGroup,
 } from './majority-groups.ts';
+import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
+import { spaceOfRequest } from '../../../../tikv/client/request.ts';
 
 export type MajorityPart =
   | 'values'
@@ -103,7 +105,8 @@ function requestOf(
   const { request, client, outcome } = found;
   if (request.type !== 'put' && request.type !== 'get') return null;
   const { kind } = operationStatus(found);
-  if (kind === 'abandoned' || regionAt(mapRegions(world), request.key) !== region) return null;
+  const bound = boundOf(spaceOfRequest(request), request.key);
+  if (kind === 'abandoned' || regionAt(mapRegions(world), bound) !== region) return null;
   const status = kind === 'ok' || kind === 'failed' || kind === 'unknown' ? kind : 'open';
   const read = outcome?.status === 'ok' && outcome.result.type === 'get' ? outcome.result : null;
   const value = request.type === 'put' ? request.value : (read?.value ?? null);
@@ -156,7 +159,7 @@ export function majorityFacts(run: FigureRun, options: FigureOptions): MajorityF
     : (regions.find(({ id }) => id === options.region) ?? regions[0]);
   const region = mapped?.id ?? options.region;
   const committed = lastPut(world, region, true);
-  const key = lastPut(world, region, false)?.key ?? null;
+  const key = lastPut(world, region, false);
   const count = mapped === undefined ? null : voterCountOf(world, mapped);
   const { request, targets, isTargetLast } = commandsIn(run, region);
   const isUnmet = targets.some((target) => target !== count?.voters.length);
@@ -166,7 +169,7 @@ export function majorityFacts(run: FigureRun, options: FigureOptions): MajorityF
     bounds: mapped ? { startKey: mapped.region.startKey, endKey: mapped.region.endKey } : null,
     regions: regions.length,
     stores: storesOf(world).length,
-    key,
+    key: key?.key ?? null,
     cards: cardsOf(run, { region, hasAll: shows({ parts }, 'all-stores'), key, committed }),
     count,
     leaders: leadersOf(world, region).map(({ store }) => store),

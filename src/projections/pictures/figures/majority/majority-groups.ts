@@ -1,19 +1,18 @@
 // Finds the two groups that the Majority figure outlines: who saved the last write, and who elected the leader.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
-import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { leaderOf, replicasOf } from '../../../topics/cluster/selectors.ts';
 import { mapRegions, regionAt } from '../../../topics/cluster/region-map.ts';
 import type { LogEntry, Replica } from '../../../state/raft.ts';
 import type { World } from '../../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
+import { putIn, type EntryPut } from '../kit/entry-put.ts';
+import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 
-export interface LoggedPut {
+export interface LoggedPut extends EntryPut {
   readonly index: number;
   readonly term: number;
-  readonly key: Bytes;
-  readonly value: Bytes;
 }
 
 export interface SavedGroup extends LoggedPut {
@@ -35,8 +34,10 @@ export interface ElectingGroup {
 /** Returns the Region's newest put, ignoring keys that a split has since moved to another Region. */
 export function lastPut(world: World, region: RegionId, isCommitted: boolean): LoggedPut | null {
   const regions = mapRegions(world);
-  const isPutInRegion = ({ content }: LogEntry): boolean =>
-    content.type === 'put' && regionAt(regions, content.key) === region;
+  const isPutInRegion = ({ content }: LogEntry): boolean => {
+    const put = putIn(content);
+    return put !== null && regionAt(regions, boundOf(put.space, put.key)) === region;
+  };
   const newestOn = ({ log, commit }: Replica) =>
     log.entries.findLast(
       (entry) => (!isCommitted || entry.index <= commit) && isPutInRegion(entry),
@@ -44,9 +45,9 @@ export function lastPut(world: World, region: RegionId, isCommitted: boolean): L
   const [newest] = replicasOf(world, region)
     .flatMap((replica) => newestOn(replica) ?? [])
     .toSorted((a, b) => b.term - a.term || b.index - a.index);
-  if (newest?.content.type !== 'put') return null;
-  const { index, term, content } = newest;
-  return { index, term, key: content.key, value: content.value };
+  if (newest === undefined) return null;
+  const put = putIn(newest.content);
+  return put && { ...put, index: newest.index, term: newest.term };
 }
 
 /** Finds the stores that had a write on disk when it was committed. Null if the journal no longer has the write. */

@@ -1,12 +1,13 @@
 // Collects the Timestamps figure's client operations, and detects reads that missed an already confirmed write.
 
 import type { Bytes } from '../../../../base/bytes.ts';
-import type { ClientRequest } from '../../../../tikv/client/request.ts';
+import { spaceOfRequest, type ClientRequest } from '../../../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { operationStatus, type OperationStatus } from '../../../topics/clients/operation-status.ts';
 import { isWrite } from '../../../fold/fold-clients.ts';
 import { ENDED_KEPT, type ClientState, type Operation } from '../../../state/clients.ts';
 import type { FigureRun } from '../kit/run.ts';
+import type { KeySpace } from '../../../../tikv/raftstore/key-space.ts';
 
 export interface OpKeyValue {
   readonly key: Bytes;
@@ -35,7 +36,7 @@ export interface LaneOperation {
 }
 
 interface Write extends OpKeyValue {
-  readonly isTxn: boolean;
+  readonly space: KeySpace;
   /** True for an unconfirmed bank transfer, which may have written any balance. */
   readonly isAnyValue: boolean;
   readonly from: Micros;
@@ -122,12 +123,12 @@ function writesOf({ operation, from, pairs }: StartedOp): Write[] {
   const { request, outcome, endedAt } = operation;
   if (!isWrite(request) || outcome?.status === 'failed') return [];
   const to = outcome?.status === 'ok' ? (endedAt ?? Infinity) : Infinity;
-  const isTxn = request.type === 'commit' || request.type === 'move';
+  const space = spaceOfRequest(request);
   const isAnyValue = request.type === 'move' && pairs.length === 0;
   const written = isAnyValue
     ? [request.from, request.to].map((key) => ({ key, value: null }))
     : pairs;
-  return written.map((pair) => ({ ...pair, isTxn, isAnyValue, from, to }));
+  return written.map((pair) => ({ ...pair, space, isAnyValue, from, to }));
 }
 
 /**
@@ -141,8 +142,8 @@ function missedBy(
 ): OpKeyValue | null {
   const [read] = pairs;
   if (read === undefined || read.value === null) return null;
-  const isTxn = operation.request.type === 'txn-get';
-  const ofKey = writes.filter((write) => write.key === read.key && write.isTxn === isTxn);
+  const space = spaceOfRequest(operation.request);
+  const ofKey = writes.filter((write) => write.key === read.key && write.space === space);
   const sources = ofKey.filter(
     ({ value, isAnyValue, from }) =>
       (isAnyValue || value === read.value) && from <= (operation.endedAt ?? Infinity),
