@@ -14,6 +14,7 @@ import type { WhatIfChange } from '../verbs/verb.ts';
 import { actionLine, actionsIn, changeProblem, numberedCommands } from './change.ts';
 import { keyPairs } from './key-values.ts';
 import { whatIf } from './what-if.ts';
+import { printCommand } from '../commands/print-command.ts';
 
 async function recordRun(...lines: string[]) {
   const lab = await labOf(2);
@@ -29,7 +30,7 @@ async function recordRun(...lines: string[]) {
   const recording = lab.conductor.recording();
   const find = (text: string) =>
     must(
-      actionsIn(recording).find((action) => actionLine(action).includes(text)),
+      actionsIn(recording).find((action) => actionLine(action, printCommand).includes(text)),
       text,
     );
   return { recording, find, world: lab.world, lab };

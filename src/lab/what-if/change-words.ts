@@ -9,11 +9,11 @@ import type { WhatIfActor, WhatIfWords } from '../../projections/topics/commands
 import { actorName, AS_USER } from '../../projections/topics/wording/perspective.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
-import { printCommand } from '../commands/print-command.ts';
 import type { WhatIfChange, CommandChange } from '../verbs/verb.ts';
 import { type RecordedAction, changedCommand, killStepOf } from './change.ts';
 import { whatIfWords } from '../../projections/topics/commands/command-words.ts';
 import { askingWords } from '../../projections/topics/commands/clients.ts';
+import { linePrinterOf, type LinePrinter } from './recorded-lines.ts';
 
 export interface ChangeWords {
   /** The change as a question, such as `What if you had not killed S1?` */
@@ -43,7 +43,7 @@ export function changeWords(
   const timed = changedCommand(recording, change);
   const { command } = timed;
   const actor = actorName(perspective.actor);
-  const { noun, does, done } = actionWords(timed, {
+  const { noun, does, done } = actionWords(timed, linePrinterOf(recording), {
     ...perspective,
     isYou: perspective.actor === 'you',
   });
@@ -87,13 +87,14 @@ function whenWords(
 
 function actionWords(
   { command, mainCommands, mark }: RecordedAction,
+  print: LinePrinter,
   perspective: WhatIfActor,
 ): WhatIfWords {
   const { isYou } = perspective;
   const step = stepInCommands(mainCommands, mark?.step);
   if (step !== null) return askingWords(step.client, txnStepWords(step), isYou);
-  if (mainCommands.length > 1) return quoted(firstFew(mainCommands, 2, printCommand), isYou);
-  return whatIfWords(command, perspective) ?? quoted(printCommand(command), isYou);
+  if (mainCommands.length > 1) return quoted(firstFew(mainCommands, 2, print), isYou);
+  return whatIfWords(command, perspective) ?? quoted(print(command), isYou);
 }
 
 const quoted = (line: string, isYou: boolean): WhatIfWords => ({

@@ -14,11 +14,11 @@ import {
 import { mainCommandsOf, type Recording, type TimedCommand } from '../../sim/recording.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { printCommand } from '../commands/print-command.ts';
 import type { WhatIfChange, CommandChange, RuleChange } from '../verbs/verb.ts';
 import { actionAround, isSetup, userCommandIndexes } from '../../sim/mark.ts';
 import { brokenName } from '../../projections/topics/rules/mutation-words.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
+import { linePrinterOf, type LinePrinter } from './recorded-lines.ts';
 
 export interface RecordedAction extends TimedCommand {
   /** The recording index of the action's first command, not counting its setup or an enclosing `begin`. */
@@ -41,8 +41,8 @@ export const actionsIn = (recording: Recording): RecordedAction[] =>
     i > 0 && mark?.continues ? [] : (actionAt(recording, i) ?? []),
   );
 
-export const actionLine = ({ mainCommands }: RecordedAction): string =>
-  mainCommands.map((command) => printCommand(command)).join('; ');
+export const actionLine = ({ mainCommands }: RecordedAction, print: LinePrinter): string =>
+  mainCommands.map(print).join('; ');
 
 export const changedCommand = (
   recording: Recording,
@@ -121,7 +121,7 @@ export function changeProblem(recording: Recording, change: WhatIfChange): strin
   if (change.type === 'step' && killStepOf(timed.command) === null)
     return t(
       'Command {number} ({line}) does not kill a client at a step of its commit. Give a time, such as 5s.',
-      { number, line: printCommand(timed.command) },
+      { number, line: linePrinterOf(recording)(timed.command) },
     );
   if (change.type === 'move' && change.at > (end?.at ?? 0))
     return t(
@@ -212,8 +212,10 @@ export function forkOf(recording: Recording, change: WhatIfChange): Micros {
 }
 
 /** Lists the recording's actions, one per line, each with the number that selects it in `what-if` and `--without`. */
-export const numberedCommands = (recording: Recording): string[] =>
-  actionsIn(recording).map(
+export function numberedCommands(recording: Recording): string[] {
+  const print = linePrinterOf(recording);
+  return actionsIn(recording).map(
     (action) =>
-      `${String(action.index + 1).padStart(4)}  ${clock(action.at).padStart(9)}  ${actionLine(action)}`,
+      `${String(action.index + 1).padStart(4)}  ${clock(action.at).padStart(9)}  ${actionLine(action, print)}`,
   );
+}

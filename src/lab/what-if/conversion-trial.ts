@@ -10,7 +10,11 @@ import type { RebaseOptions } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
-import { isPlain, type ClientOutcome, type ClientRequest } from '../../tikv/client/request.ts';
+import {
+  spaceOfRequest,
+  type ClientOutcome,
+  type ClientRequest,
+} from '../../tikv/client/request.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 
 interface Operation {
@@ -121,12 +125,12 @@ export class ConversionTrial {
       );
       const conversionRead = deletion && this.#setupOf(deletion.index)[0];
       const isStray = (write: Operation): boolean =>
-        spaceOf(write.request) === 'txn'
+        spaceOfRequest(write.request) === 'txn'
           ? write.started < (deletion?.started ?? Infinity)
           : conversionRead !== undefined && this.#isMissedBy(conversionRead, write, key);
       return writes
         .filter((write) => !this.#isSetup(write) && isStray(write))
-        .map(({ index, request }) => ({ index, key, space: spaceOf(request) }));
+        .map(({ index, request }) => ({ index, key, space: spaceOfRequest(request) }));
     });
   }
 
@@ -142,9 +146,6 @@ export class ConversionTrial {
     );
   }
 }
-
-const spaceOf = (request: ClientRequest): KeySpace =>
-  isPlain(request) && !('space' in request) ? 'raw' : 'txn';
 
 function writesTo(request: ClientRequest, key: Bytes): boolean {
   if (request.type === 'move') return request.from === key || request.to === key;

@@ -21,6 +21,7 @@ import type { ClientRequest } from '../../tikv/client/request.ts';
 import { actionAt, actionLine, actionsIn, changedCommand } from './change.ts';
 import type { RecordedAction, Replacements } from './change.ts';
 import { samplesIn, ConversionTrial, type StrayWrite } from './conversion-trial.ts';
+import { linePrinterOf } from './recorded-lines.ts';
 
 /** Describes how a history departs from its recording: through a “What if” change, an undo or another seed. */
 interface Variation {
@@ -69,11 +70,15 @@ export async function fitConversion(recording: Recording, variation: Variation):
 export const leftOutLines = (recording: Recording, leftOut: Repairs['leftOut']): string[] =>
   actionsIn(recording)
     .filter(({ index }) => leftOut.has(index))
-    .map((action) => leftOutWords(action, leftOut.get(action.index) ?? null));
+    .map((action) => leftOutWords(recording, action, leftOut.get(action.index) ?? null));
 
-function leftOutWords(action: RecordedAction, stray: StrayWrite | null): string {
+function leftOutWords(
+  recording: Recording,
+  action: RecordedAction,
+  stray: StrayWrite | null,
+): string {
   const number = action.index + 1;
-  const line = actionLine(action);
+  const line = actionLine(action, linePrinterOf(recording));
   if (stray === null)
     return t('Command {number} ({line}): Loom could not have made the keys transactional for it.', {
       number,

@@ -34,6 +34,7 @@ import { whatIfVerdict, type WhatIfVerdict } from './verdict.ts';
 import { isSetup } from '../../sim/mark.ts';
 import { fitConversion, leftOutLines } from './conversion.ts';
 import { printCommand } from '../commands/print-command.ts';
+import { linePrinterOf } from './recorded-lines.ts';
 
 /** `yours` is the original run, and `other` is the run with the change. */
 export type WhatIfSide = 'yours' | 'other';
@@ -136,7 +137,7 @@ function headingOf(recording: Recording, { change, fork }: WhatIfComparison): st
   const action = changedCommand(recording, change);
   const number = change.index + 1;
   const time = clock(action.at);
-  const line = actionLine(action);
+  const line = actionLine(action, linePrinterOf(recording));
   return change.type === 'remove'
     ? t('Without command {number} at {time} s ({line})', { number, time, line })
     : t('With command {number} at {time} s ({line}) moved to {target}', {

@@ -21,6 +21,8 @@ import {
   type SplitVoteOutcome,
   type ElectedOutcome,
 } from './outcome.ts';
+import { meaningsOfEdition } from '../../../lab/dialects.ts';
+import type { Dialect } from '../../../projections/state/dialect.ts';
 
 /** Declared here because the DOM and Node types are not available in this layer, although every runtime has the function. */
 declare function structuredClone<T>(value: T): T;
@@ -114,8 +116,15 @@ class ConditionWatcher implements OutcomeWatcher {
   readonly #world: World | null;
   readonly #invariants: InvariantWatcher | null;
   readonly #journal = new JournalTail();
+  readonly #dialect: Dialect;
 
-  constructor(expression: Expression, world: World | null, invariants: InvariantWatcher | null) {
+  constructor(
+    expression: Expression,
+    dialect: Dialect,
+    world: World | null,
+    invariants: InvariantWatcher | null,
+  ) {
+    this.#dialect = dialect;
     this.#expression = expression;
     this.#world = world;
     this.#invariants = invariants;
@@ -132,6 +141,7 @@ class ConditionWatcher implements OutcomeWatcher {
   copy(): OutcomeWatcher {
     const copy = new ConditionWatcher(
       this.#expression,
+      this.#dialect,
       this.#world && keepWorld(this.#world),
       this.#invariants?.copy() ?? null,
     );
@@ -141,7 +151,8 @@ class ConditionWatcher implements OutcomeWatcher {
   }
 
   atEnd(now: Micros): WatchResult {
-    const context = { world: this.#world ?? newWorld(), journal: this.#journal, now: () => now };
+    const world = { ...(this.#world ?? newWorld()), dialect: this.#dialect };
+    const context = { world, journal: this.#journal, now: () => now };
     const verdicts = () => this.#invariants?.monitor.verdicts() ?? [];
     const found = evaluate(this.#expression, conditionVocabulary(context, verdicts));
     return found.ok
@@ -164,7 +175,12 @@ function conditionWatcher(expression: Expression, plan: ClusterStart): OutcomeWa
   const calls = callsIn(expression);
   const world = calls.every((name) => WITHOUT_WORLD.has(name)) ? null : worldOnDisks(plan.base);
   const invariants = calls.includes('broken') ? new InvariantWatcher(null) : null;
-  return new ConditionWatcher(expression, world, invariants);
+  return new ConditionWatcher(
+    expression,
+    meaningsOfEdition(plan.edition).dialect,
+    world,
+    invariants,
+  );
 }
 
 export function newWatcher(outcome: RunOutcome, plan: ClusterStart): OutcomeWatcher {

@@ -5,7 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { reasonSentence } from './answer/summary.ts';
-import { why } from './why.ts';
+import { why, type WhyAnswer } from './why.ts';
 import {
   flawsOf,
   flawsOfClaim,
@@ -15,6 +15,7 @@ import {
 import { GroundTruth } from '../../../testing/harness/oracles/why-oracle-truth.ts';
 import {
   FIRST_BUSY_SEED,
+  FIRST_PLAIN_SEED,
   FIRST_STALE_SEED,
   subjectsOf,
   whyRun,
@@ -74,8 +75,15 @@ const RARE_SEEDS = process.env['LOOM_WHY_RUNS']
       ...Array.from({ length: 4 }, (_, i) => FIRST_STALE_SEED + i),
       ...Array.from({ length: sampled(4, 20) }, (_, i) => FIRST_ROLE_SEED + 2 * i + 1),
       ...Array.from({ length: sampled(4, 12) }, (_, i) => FIRST_BUSY_SEED + i),
+      ...Array.from({ length: sampled(2, 12) }, (_, i) => FIRST_PLAIN_SEED + 1 + i),
     ];
 const SCRIPTS = process.env['LOOM_WHY_SCRIPTS'];
+
+/** Every transaction of these runs has a name, so one that is called by its timestamp is really a plain write. */
+const numberedTransactions = ({ brief, reasons, chain }: WhyAnswer): string[] =>
+  [reasonSentence(brief.reason), ...[...reasons, ...chain].map(({ sentence }) => sentence)].filter(
+    (sentence) => /transaction \d/i.test(sentence),
+  );
 
 test('no explanation is false, and few say that Loom cannot tell', async () => {
   const counts = { answers: 0, claims: 0, false: 0, cannotTell: 0 };
@@ -91,7 +99,7 @@ test('no explanation is false, and few say that Loom cannot tell', async () => {
       truth.follow(records);
       for (const [line, subject] of subjectsOf(lab, isOver ? 0 : askedAt)) {
         const answer = why(query, subject);
-        const flaws = flawsOf(subject, answer, truth, now);
+        const flaws = [...flawsOf(subject, answer, truth, now), ...numberedTransactions(answer)];
         counts.answers += 1;
         counts.claims += answer.claims.length;
         if (answer.claims.some(({ type }) => type === 'cannot-tell')) counts.cannotTell += 1;

@@ -1,7 +1,7 @@
 // Tests what the figures say about runs that users make on the workbench, which no lesson has scripted.
 
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { labOf, runAll, txnLabOf } from '../../../testing/harness/drivers/lab-of.ts';
 import { plainSpaces } from '../../../testing/harness/drivers/why-of.ts';
 import type { ClusterConfig } from '../../../sim/cluster-config.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -62,6 +62,43 @@ test.each([
   const text = await textAfter('logs', `partition ${sides}; wait 100ms`, { stores: 5 });
   expect(text.join(' ')).toContain(labels);
   expect(text).toContain(sentence);
+});
+
+/** Returns the text of a figure with these parts, after the same lines on raw and on transactional keys. */
+async function textsOfBothKinds(lines: string) {
+  const runs = await Promise.all(
+    [labOf, txnLabOf].map(async (start) => {
+      const records: JournalRecord[] = [];
+      const lab = await start(1, {}, (more) => void records.push(...more.filter(isDrawnFrom)));
+      await runAll(lab, `${S1_LEADS}; ${lines}`.split('; '));
+      return { world: lab.world, records, now: lab.conductor.now };
+    }),
+  );
+  return (name: FigureName, ...show: string[]) =>
+    runs.map((run) =>
+      figureText(name, run, { ...OPTIONS, show }, false)
+        .map(plainSpaces)
+        .join(' '),
+    );
+}
+
+test('the figures show a put and a get on a transactional key as they do on a raw one', async () => {
+  const textsOf = await textsOfBothKinds('isolate s3; put ann 2; wait 1s; get ann; wait 500ms');
+  for (const part of ['client', 'data', 'read']) {
+    const [raw, txn] = textsOf('logs', part);
+    expect(txn).toBe(raw);
+    expect(txn).toContain('ann = 2');
+  }
+  const [raw, txn] = textsOf('majority', 'values', 'saved', 'client');
+  expect(txn).toBe(raw);
+  expect(txn).toMatch(/S1: leader, ann = 2\..*S3: .*ann = 1/);
+  for (const text of textsOf('election', 'only-stores'))
+    expect(text).toContain('ann = 2 on S1 and S2, ann = 1 on S3');
+});
+
+test('Majority does not show a put’s value after a transaction has changed it', async () => {
+  const textsOf = await textsOfBothKinds('put bob 5; wait 1s; begin; put bob 6; commit; wait 1s');
+  expect(textsOf('majority')[1]).toContain('S1: leader, ann = 1.');
 });
 
 test('Freshness gives the value that a stale read got', async () => {

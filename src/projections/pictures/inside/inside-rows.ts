@@ -5,12 +5,13 @@ import { paragraph, t } from '../../../language/translate.ts';
 import type { Cf } from '../../../tikv/kv/engine.ts';
 import { decodeKey, truncateTs, tsOfKey, TXN_PREFIX } from '../../../tikv/mvcc/key.ts';
 import { decodeLock } from '../../../tikv/mvcc/lock.ts';
-import { decodeWrite } from '../../../tikv/mvcc/write.ts';
+import { AUTOCOMMIT_SOURCE, decodeWrite } from '../../../tikv/mvcc/write.ts';
 import { decodeRawKey, decodeRawValue } from '../../../tikv/raftstore/raw-codec.ts';
 import { shown } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { tsWord, txnLabel } from '../../topics/transactions/txn-words.ts';
 import type { DiskRow } from './replica-disk.ts';
+import { plainWriteOf } from '../../topics/transactions/plain-writes.ts';
 
 interface Decoded {
   readonly userKey: Bytes;
@@ -72,11 +73,12 @@ function changeWords(type: string, shortValue: Bytes | null): string {
   return type === 'Delete' ? t('deleted') : t('no change');
 }
 
-const startWords = (world: World, startTs: number): string =>
-  t('Transaction {txn}, start {start}.', {
-    txn: txnLabel(world, startTs),
-    start: tsWord(world, startTs),
-  });
+function startWords(world: World, startTs: number, isPlain = false): string {
+  const start = tsWord(world, startTs);
+  return isPlain || plainWriteOf(world, startTs) !== null
+    ? t('A write outside any transaction, with timestamp {start} from PD.', { start })
+    : t('Transaction {txn}, start {start}.', { txn: txnLabel(world, startTs), start });
+}
 
 function lockRow(world: World, { key, value }: DiskRow): Decoded {
   const { type, shortValue, startTs, primary } = decodeLock(value, key);
@@ -107,9 +109,10 @@ function versionOf(world: World, cf: Cf, key: Bytes) {
 }
 
 function writeRow(world: World, { key, value }: DiskRow): Decoded {
-  const { type, shortValue, startTs } = decodeWrite(value, key);
+  const { type, shortValue, startTs, txnSource } = decodeWrite(value, key);
+  const note = startWords(world, startTs, txnSource === AUTOCOMMIT_SOURCE);
   const says = changeWords(type, shortValue);
-  return { ...versionOf(world, 'write', key), says, note: startWords(world, startTs) };
+  return { ...versionOf(world, 'write', key), says, note };
 }
 
 function defaultRow(world: World, { key, value }: DiskRow): Decoded {

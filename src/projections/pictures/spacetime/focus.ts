@@ -65,6 +65,8 @@ class OperationTracker {
   readonly #routed = new Map<NodeId, number[]>();
   /** Each client's open transactional operations, which it runs one at a time. */
   readonly #queues = new Map<NodeId, Set<number>>();
+  /** The open plain operations, which run beside those queues. */
+  readonly #plain = new Set<number>();
   /** For each client, the operation that an unrouted call sent at time `at` belongs to. */
   readonly #currentOps = new Map<NodeId, { op: number; at: number }>();
   /** The latest record of a store's CPU serving a tracked call. The rest of that simulation step is tracked too. */
@@ -109,11 +111,12 @@ class OperationTracker {
       queue.add(op);
       this.#addToTransaction(id.node, op, event.request);
     }
-    if (event.type === 'client/op-ended') queue.delete(op);
+    if (event.type === 'client/op-started' && isPlain(event.request)) this.#plain.add(op);
+    if (event.type === 'client/op-ended') [queue, this.#plain].forEach((ops) => ops.delete(op));
     if (event.type === 'client/txn-ended' && event.startTs === this.#startTs)
       this.#txnClient = null;
     // No event marks the start of a queued operation, so when one operation ends, assume that the next one starts.
-    const isOver = event.type === 'client/op-ended' || 'startTs' in event;
+    const isOver = event.type === 'client/op-ended' || ('startTs' in event && !this.#plain.has(op));
     const [currentOp = op] = isOver ? queue : [];
     this.#currentOps.set(id.node, { op: currentOp, at });
     if (event.type === 'client/routed')

@@ -10,6 +10,7 @@ import type { TxnKvResponse } from '../../../tikv/txn/message.ts';
 import { keysOf } from '../../../tikv/txn/request.ts';
 import type { MessageKind } from '../../state/messages.ts';
 import { isRoutineCall } from '../../../tikv/pd/message.ts';
+import { AUTOCOMMIT_SOURCE } from '../../../tikv/mvcc/write.ts';
 
 /** The fields of an in-flight message (`Flight`) that depend only on its content. */
 export interface MessageTraits {
@@ -155,6 +156,14 @@ export function keysIn(message: NodeMessage | OutsideMessage): readonly Bytes[] 
   if ('pairs' in request) return request.pairs.map(([key]) => key);
   if (message.type === 'kv-request') return 'keys' in message.request ? message.request.keys : [];
   return message.request.type === 'batch-get' ? message.request.keys : keysOf(message.request);
+}
+
+/** Recognizes the prewrite of a put or delete outside a transaction, and returns what it does. */
+export function plainWriteIn(message: NodeMessage): 'put' | 'delete' | null {
+  if (message.type !== 'txn-request' || message.request.type !== 'prewrite') return null;
+  const { txnSource, mutations } = message.request;
+  if (txnSource !== AUTOCOMMIT_SOURCE) return null;
+  return mutations[0]?.op === 'Del' ? 'delete' : 'put';
 }
 
 /** Returns TiKV's name for the error in a response, or null if the request succeeded. */

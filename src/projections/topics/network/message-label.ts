@@ -10,7 +10,13 @@ import type { Message as RaftCoreMessage } from '../../../tikv/raft/message.ts';
 import type { PeerChange } from '../../../tikv/raftstore/admin-command.ts';
 import type { RawRequest, SnapshotChunk } from '../../../tikv/raftstore/message.ts';
 import { keysOf, type TxnRequest } from '../../../tikv/txn/request.ts';
-import { isReadCheck, responseErrorOf, type PeerExtra } from './message-kind.ts';
+import {
+  keysIn,
+  plainWriteIn,
+  isReadCheck,
+  responseErrorOf,
+  type PeerExtra,
+} from './message-kind.ts';
 import { keyText } from '../cluster/region-map.ts';
 import { entriesWord, nodeName, series } from '../../state/format.ts';
 
@@ -29,7 +35,7 @@ export function messageLabel(message: NodeMessage): string {
     case 'kv-request':
       return rawLabel(message.request);
     case 'txn-request':
-      return txnLabel(message.request);
+      return plainWriteLabel(message) ?? txnLabel(message.request);
     case 'deadlock-request':
       return message.request.type === 'detect' ? t('who waits for whom?') : t('a wait ended');
     case 'deadlock-response':
@@ -164,6 +170,13 @@ function rawLabel(request: RawRequest): string {
   return assertNever(request);
 }
 
+function plainWriteLabel(message: NodeMessage): string | null {
+  const does = plainWriteIn(message);
+  if (does === null) return null;
+  const key = printable(keysIn(message)[0] ?? '');
+  return does === 'put' ? t('put {key}', { key }) : t('delete {key}', { key });
+}
+
 /** Labels for common transactional requests. The others use their TiKV names. */
 const TXN_REQUESTS: Readonly<Partial<Record<TxnRequest['type'], () => string>>> = {
   get: () => t('get'),
@@ -179,6 +192,8 @@ const TXN_REQUESTS: Readonly<Partial<Record<TxnRequest['type'], () => string>>> 
 
 /** Labels a request, as in `prewrite ann and 2 more`. */
 function txnLabel(request: TxnRequest): string {
+  if (request.type === 'scan' && !request.reverse)
+    return t('scan from {key}', { key: printable(request.startKey) || t('the first key') });
   const operation = TXN_REQUESTS[request.type]?.() ?? request.type.replaceAll('-', ' ');
   const [first, ...others] = request.type === 'get' ? [request.key] : keysOf(request);
   if (first === undefined) return operation;

@@ -59,6 +59,16 @@ test.each([
   expect(await read('c2: read kim tom')).toBe(after);
 });
 
+test('a plain write on a transactional key is lost with its value', async () => {
+  const { run, read, forecast } = await cluster('txn');
+  await run(`cut s1 s3; put kim 2 --txn; wait 600ms; ${LOSE_MAJORITY}`);
+  const lines = await forecast();
+  expect(lines[0]).toBe('Recovery will lose one confirmed write.');
+  expect(lines[2]).toMatch(/^ {2}kim = 2 will be lost\. It was confirmed to c1 at [\d.]+\ss\.$/);
+  await run(`${RECOVER}; wait 6s`);
+  expect(await read('c2: get kim --txn')).toBe('c2 read kim = 1');
+});
+
 test('a two-phase commit that loses its primary’s lock can no longer take effect', async () => {
   const { run, read, forecast } = await cluster('txn');
   await run(`begin as T; ${WRITE}; cut s1 s3; cut s2 c1; commit; wait 400ms; ${LOSE_MAJORITY}`);

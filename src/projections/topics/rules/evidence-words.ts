@@ -2,7 +2,7 @@
 // need no knowledge of the cluster's state before the record.
 
 import { t } from '../../../language/translate.ts';
-import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import { type EventOfType, type JournalRecord, type LoomEvent } from '../../../sim/record.ts';
 import { entriesWord, nodeName, shown } from '../../state/format.ts';
 import { messageLabel } from '../network/message-label.ts';
 import type { World } from '../../state/world.ts';
@@ -119,6 +119,17 @@ function nodeWords(event: LoomEvent, store: string): string | null {
   }
 }
 
+function plainWriteWords(
+  { key: bytes, writeType, shortValue }: EventOfType<'mvcc/write-written'>,
+  node: string,
+): string {
+  const key = shown(bytes);
+  if (writeType === 'Delete') return t('{node} deleted {key}', { node, key });
+  return shortValue === null
+    ? t('{node} wrote {key}', { node, key })
+    : t('{node} wrote {key} = {value}', { node, key, value: shown(shortValue) });
+}
+
 function transactionWords(world: World, event: LoomEvent, node: string): string | null {
   const key = 'key' in event && typeof event.key === 'string' ? shown(event.key) : '';
   const txn = 'startTs' in event && event.startTs !== null ? txnLabel(world, event.startTs) : '';
@@ -128,6 +139,7 @@ function transactionWords(world: World, event: LoomEvent, node: string): string 
     case 'mvcc/lock-removed':
       return t('{node} removed the lock on {key}', { node, key });
     case 'mvcc/write-written':
+      if (event.isAutocommit) return plainWriteWords(event, node);
       return event.writeType === 'Rollback'
         ? t('{node} rolled back {key} for transaction {txn}', { node, key, txn })
         : t('{node} committed {key} for transaction {txn}', { node, key, txn });

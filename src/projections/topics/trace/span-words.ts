@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import type { NodeMessage } from '../../../tikv/node/message.ts';
 import { keysOrCount } from '../clients/request-words.ts';
 import type { RpcCall } from '../journal/calls.ts';
-import { keysIn } from '../network/message-kind.ts';
+import { plainWriteIn, keysIn } from '../network/message-kind.ts';
 import type { SpanCost, SpanKind, WaitReason } from './trace.ts';
 
 type Action = readonly [kind: SpanKind, label: (keys: string) => string];
@@ -56,6 +56,8 @@ export function requestType(message: NodeMessage): string {
 }
 
 function actionOf(message: NodeMessage): Action {
+  const plain = plainWriteIn(message);
+  if (plain !== null) return plain === 'put' ? WRITE : DELETE;
   const isOnePhase =
     message.type === 'txn-request' && 'tryOnePc' in message.request && message.request.tryOnePc;
   if (isOnePhase) return ['commit', (keys) => t('Commit {keys} in one phase', { keys })];

@@ -28,6 +28,7 @@ import { groupOf, waitSpan, type Timepoint } from './spans.ts';
 import type { TraceSpan, WaitReason } from './trace.ts';
 import { stateAt } from '../raft/past-state.ts';
 import { isLeading } from '../cluster/replica-state.ts';
+import { plainWriteIn } from '../network/message-kind.ts';
 
 /** The part of an RPC that takes place on the store, from arrival to reply. */
 export interface CallAtStore {
@@ -212,7 +213,10 @@ function readSpans(query: Query, call: CallAtStore, fullStage: Stage): TraceSpan
   const fields = !isLeading(was.state)
     ? { label: t('{store} asks its leader how far to apply', { store: nodeName(store) }) }
     : {
-        label: t('{store} confirms that it leads', { store: nodeName(store) }),
+        label:
+          plainWriteIn(call.sent.event.message) === null
+            ? t('{store} confirms that it leads', { store: nodeName(store) })
+            : t('{store} confirms that it leads, to check the key', { store: nodeName(store) }),
         note: t('TiKV usually saves this round trip by a lease.'),
       };
   const where = t('with {stores}', { stores: nodeNames(others) });

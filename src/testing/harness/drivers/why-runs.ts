@@ -18,6 +18,8 @@ export const FIRST_STALE_SEED = 100_000;
 export const FIRST_ROLE_SEED = 200_000;
 /** From this seed on, requests also cost CPU time, and background traffic fills the queues. */
 export const FIRST_BUSY_SEED = 600_000;
+/** From this seed on, most requests are plain ones on transactional keys, and only every fifth run has traffic. */
+export const FIRST_PLAIN_SEED = 1_000_000;
 
 /** Each call draws a new random value. */
 interface Draw {
@@ -125,6 +127,39 @@ const REQUESTS: readonly Lines[] = [
   ({ of }, { a, x, y }) => onClient(a, of('gc', `read ${x} ${y}`, 'delete-range e f --txn')),
   ({ of }, { a }) => onClient(a, `load ${of('uniform', 'hot', 'append', 'names')} 5/s for 1s`),
   (_, { a }) => onClient(a, 'load names 3/s for 2s --txn'),
+];
+
+const plainRequest = (draw: Draw, key = draw.txn(), { of, value } = draw): string =>
+  `${of(
+    `put ${key} ${value()}0`,
+    `put ${key} ${value()}0`,
+    `put ${key} ${value()}0`,
+    `get ${key} ${path(draw)}`,
+    `delete ${of('eve', 'new')}`,
+    `scan a z ${path(draw)}`,
+  )} --txn`;
+
+const PLAIN_REQUESTS: readonly Lines[] = [
+  (draw, { a }) => onClient(a, plainRequest(draw), draw.wait(0, 300), plainRequest(draw)),
+  // Several requests compete for one key.
+  (draw, { a, b, c, x }) =>
+    [a, b, c, a].flatMap((client) => onClient(client, plainRequest(draw, x), draw.wait(0, 120))),
+  // A write runs into a lock.
+  (draw, { a, b, x }) => [
+    ...onClient(a, 'begin pessimistic', `lock ${x}`, `put ${x} 80`, draw.wait(350, 600)),
+    ...onClient(b, `put ${x} 20 --txn`, draw.wait(400, 2200)),
+    ...onClient(a, draw.of('commit', 'rollback')),
+  ],
+  // A transaction runs into a write.
+  (draw, { a, b, x, y }) => [
+    ...onClient(a, `begin ${mode(draw)}`, `put ${x} 40`, draw.wait(0, 200)),
+    ...onClient(b, `put ${x} 60 --txn`, draw.wait(50, 400)),
+    ...onClient(a, statement(draw), 'commit', draw.of(`read ${x} ${y}`, plainRequest(draw))),
+  ],
+  (draw, { a, b, x, y }) => [
+    ...onClient(a, `move 1 ${x} ${y} ${mode(draw)}`, draw.wait(0, 500)),
+    ...onClient(draw.of(a, b), plainRequest(draw, x), plainRequest(draw, y)),
+  ],
 ];
 
 /** Cluster changes that are not faults. */
@@ -366,7 +401,8 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
     draw.of('split max --txn', 'split kim'),
   ]);
   if (hasRoles && below(rng, 4) === 0) await runLines(LEARNER);
-  if (seed >= FIRST_BUSY_SEED)
+  const hasPlain = seed >= FIRST_PLAIN_SEED;
+  if (seed >= FIRST_BUSY_SEED && (!hasPlain || seed % 5 === 0))
     await runLines([
       `config set cpu.request-time ${draw.of(30, 90, 200)}`,
       `config set cpu.queue-limit ${draw.of(3, 8, 40)}`,
@@ -384,7 +420,8 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
     const fault = hasFault ? pick(rng, faults)(draw, actors()) : [];
     const due = round + between(rng, 1, 5);
     repairs.set(due, [...(repairs.get(due) ?? []), ...fault.splice(-1)]);
-    const requests = [...pick(rng, REQUESTS)(draw, actors()), draw.wait(0, 300)];
+    const kinds = hasPlain && below(rng, 4) > 0 ? PLAIN_REQUESTS : REQUESTS;
+    const requests = [...pick(rng, kinds)(draw, actors()), draw.wait(0, 300)];
     if (hasStaleReads) await runLines([...staleRead(draw, actors()), ...staleRead(draw, actors())]);
     if (hasRoles) await runLines(replicaRead(draw, actors()));
     await runLines(draw.of([...fault, ...requests], [...requests, ...fault]));

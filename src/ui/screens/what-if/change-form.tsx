@@ -17,6 +17,7 @@ import { revealsRule } from '../../../projections/topics/wording/perspective.ts'
 import { sentence } from '../../components/sentence.tsx';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { nudged } from './choose-change.ts';
+import { linePrinterOf } from '../../../lab/what-if/recorded-lines.ts';
 
 interface Props {
   readonly recording: Recording;
@@ -34,12 +35,13 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
     const near = actionsIn(recording).filter(
       (action) => Math.abs(action.index - index) <= NEIGHBORS,
     );
+    const print = linePrinterOf(recording);
     return near.map((action) => {
       const isHidden = action.mainCommands.some((each) => revealsRule(each, { isRuleSecret }));
       return (
         <option key={action.index} value={action.index} disabled={isHidden}>
-          {action.index + 1}. {isHidden ? t('hidden until you answer') : actionLine(action)} (
-          {seconds(action.at)})
+          {action.index + 1}. {isHidden ? t('hidden until you answer') : actionLine(action, print)}{' '}
+          ({seconds(action.at)})
         </option>
       );
     });

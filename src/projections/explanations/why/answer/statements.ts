@@ -11,6 +11,8 @@ import type { Query, RecordOf } from '../../../topics/journal/search.ts';
 import { keysWord, tsWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import type { AnswerRoot } from './cause.ts';
+import { isPlainTxnWrite, plainWriteOf } from '../../../topics/transactions/plain-writes.ts';
+import type { PlainWrite } from '../../../state/mvcc.ts';
 
 /** Returns the heading to show above the code of the rule behind a cause, or '' if no rule was involved. */
 export function headingOf(query: Query, { decision, heading, sentence }: AnswerRoot): string {
@@ -24,6 +26,9 @@ export function headingOf(query: Query, { decision, heading, sentence }: AnswerR
 export function statementOf(query: Query, { id, event }: JournalRecord): string {
   const { world } = query;
   const store = nameIn(world, id.node);
+  const isOfStore = /^(?:txn|mvcc)\//.test(event.type) && 'startTs' in event;
+  const plain = isOfStore && event.startTs !== null && plainWriteOf(world, event.startTs);
+  if (plain) return plainStatement(event, store, plain);
   const describe = STATEMENTS[event.type] as Statement<LoomEvent['type']> | undefined;
   if (describe !== undefined) return describe(event, store, query);
   if ('errors' in event) return rejection(event, store, world);
@@ -33,6 +38,14 @@ export function statementOf(query: Query, { id, event }: JournalRecord): string 
         txn: txnLabel(world, event.startTs),
       })
     : t('{store} applied this rule', { store });
+}
+
+function plainStatement(event: LoomEvent, store: string, write: PlainWrite): string {
+  const action = 'errors' in event ? 'rejected' : event.type === 'txn/prewritten' ? 'accepted' : '';
+  return t(
+    '{store} {action, select, rejected {rejected} accepted {accepted} other {checked on}} {client}’s write of {key}',
+    { store, action, client: nodeName(write.client), key: shown(write.key) },
+  );
 }
 
 type Statement<Type extends LoomEvent['type']> = (
@@ -207,7 +220,9 @@ const STATEMENTS: { readonly [Type in LoomEvent['type']]?: Statement<Type> } = {
       client,
       txn: txnLabel(world, startTs),
     }),
-  'client/op-ended': (_, client) =>
-    t('{client} cannot know whether its transaction committed', { client }),
+  'client/op-ended': ({ request }, client) =>
+    isPlainTxnWrite(request)
+      ? t('{client} cannot know whether its write took effect', { client })
+      : t('{client} cannot know whether its transaction committed', { client }),
   'node/rule-asked': ({ rule }, store) => t('{store} asked your rule “{rule}”', { store, rule }),
 };

@@ -1,4 +1,4 @@
-// Explains a conflict error by finding the transaction that wrote the key first.
+// Explains a conflict error by finding the transaction or the plain write that changed the key first.
 
 import { t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -11,7 +11,7 @@ import {
   type Query,
   type RecordOf,
 } from '../../../topics/journal/search.ts';
-import { shown } from '../../../state/format.ts';
+import { nodeName, shown } from '../../../state/format.ts';
 import { conflictKind } from '../../../topics/transactions/conflict-kind.ts';
 import { tsWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { cause, type Cause } from '../answer/cause.ts';
@@ -22,22 +22,53 @@ import type { Decision } from '../../../topics/rules/decision.ts';
 import { decisionOf, impliedDecision } from '../../../topics/rules/decisions.ts';
 import { expiryOf, decisionAnswer } from './rule-decisions.ts';
 import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
+import { plainWriteOf } from '../../../topics/transactions/plain-writes.ts';
+import type { PlainWrite } from '../../../state/mvcc.ts';
+import { asSentence } from '../../../topics/wording/line.ts';
 
-/** Returns a cause that names the transaction that wrote the key first, or nothing if the error is not a conflict. */
+/** Returns a cause that says who wrote the key first, or nothing if the error is not a conflict. */
 export function cameFirst(query: Query, error: PlainTxnError, before: JournalRecord): Cause[] {
   const isConflict = error.kind === 'WriteConflict' && error.conflictStartTs !== error.startTs;
   if (!isConflict && error.kind !== 'AlreadyExist') return [];
   const { key } = error;
   const startTs = error.kind === 'WriteConflict' ? error.conflictStartTs : error.existingStartTs;
-  const prewriting = last(query, 'client/txn-prewriting', before, having({ startTs }));
+  const prewriting =
+    last(query, 'client/txn-prewriting', before, having({ startTs })) ??
+    last(query, 'client/autocommit-begun', before, having({ startTs }));
   const since = { from: prewriting?.at ?? 0, to: before.at };
   const [written] = during(query, 'mvcc/write-written', since, having({ startTs, key }));
   const record = written ?? prewriting;
   if (record === null) return [];
-  const txn = txnLabel(query.world, startTs);
-  const name = shown(key);
+  const because = (): Cause[] => (prewriting === null ? [] : requestOf(query, prewriting.event.op));
+  const decision = error.kind === 'WriteConflict' ? conflictDecision(query, error, before) : null;
+  const plain = plainWriteOf(query.world, startTs);
+  const { sentence, effect } =
+    plain !== null && written?.event.writeType !== 'Rollback'
+      ? plainWriteFirst(plain)
+      : transactionFirst(query, error, startTs, written);
+  return [{ ...cause(['conflict', key], record, sentence, because), effect, decision }];
+}
+
+function plainWriteFirst({ client: node, key: bytes, value }: PlainWrite) {
+  const client = nodeName(node);
+  const key = shown(bytes);
+  const effect =
+    value === null
+      ? t('{client} deleted {key} first', { client, key })
+      : t('{client} wrote {key} = {value} first', { client, key, value: shown(value) });
+  return { sentence: asSentence(effect), effect };
+}
+
+function transactionFirst(
+  { world }: Query,
+  error: Extract<PlainTxnError, { kind: 'WriteConflict' | 'AlreadyExist' }>,
+  startTs: PlainTs,
+  written: RecordOf<'mvcc/write-written'> | undefined,
+) {
+  const txn = txnLabel(world, startTs);
+  const name = shown(error.key);
   const type = written?.event.writeType;
-  const commitTs = written ? tsWord(query.world, written.event.commitTs) : '';
+  const commitTs = written ? tsWord(world, written.event.commitTs) : '';
   const sentence = t(
     'Transaction {txn} came first: it {type, select, none {was committing {key}} Rollback {left a rollback record on {key}} Lock {only locked {key}, and committed at timestamp {commitTs}} other {committed {key} at timestamp {commitTs}}}.',
     { txn, type: type ?? 'none', key: name, commitTs },
@@ -48,9 +79,7 @@ export function cameFirst(query: Query, error: PlainTxnError, before: JournalRec
       : type === 'Put' || type === 'Delete'
         ? t('transaction {txn} wrote {key} first', { txn, key: name })
         : t('transaction {txn} got to {key} first', { txn, key: name });
-  const because = (): Cause[] => (prewriting === null ? [] : requestOf(query, prewriting.event.op));
-  const decision = error.kind === 'WriteConflict' ? conflictDecision(query, error, before) : null;
-  return [{ ...cause(['conflict', key], record, sentence, because), effect, decision }];
+  return { sentence, effect };
 }
 
 function conflictDecision(
@@ -107,11 +136,16 @@ function newerLock(query: Query, startTs: PlainTs, before: JournalRecord): Cause
 }
 
 /**
- * Finds the rule decision that forced a transaction to start over: a newer transaction's lock, a deadlock, or the
+ * Finds the rule decision that forced a transaction or a plain write to start over: a newer transaction's lock, a deadlock, or the
  * expiry of its own lock. `kind` is the kind of error, and `end` is the client's record that ends the failed attempt.
  */
 export function whyDiscarded(query: Query, kind: string | undefined, end: JournalRecord): Cause[] {
-  const begun = last(query, 'client/txn-begun', end, ({ id }) => id.node === end.id.node);
+  const op = 'op' in end.event ? end.event.op : undefined;
+  const begun =
+    (op === undefined
+      ? null
+      : last(query, 'client/autocommit-begun', end, ({ event }) => event.op === op)) ??
+    last(query, 'client/txn-begun', end, ({ id }) => id.node === end.id.node);
   if (begun === null) return [];
   const { startTs } = begun.event;
   const lock = kind === 'WriteConflict' ? newerLock(query, startTs, end) : null;

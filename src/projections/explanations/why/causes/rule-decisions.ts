@@ -36,6 +36,8 @@ import {
 import type { OpLifetime } from '../../../topics/trace/critical-path.ts';
 import { statementOf } from '../answer/statements.ts';
 import { hasFinding } from '../../../topics/rules/rule-words.ts';
+import { plainWriteOf } from '../../../topics/transactions/plain-writes.ts';
+import { nodeName } from '../../../state/format.ts';
 
 /** The verdicts that make a store reject a request. Those that abort a transaction come before those that delay it. */
 const OBSTACLES: readonly (readonly [rule: string, holds: boolean])[] = [
@@ -100,10 +102,18 @@ function impliedAnswer(query: Query, record: JournalRecord): AnswerRoot | null {
   const { event } = record;
   const lockTs = event.type === 'txn/deadlock-found' ? event.lockTs : decision.values?.['lockTs'];
   if (lockTs === undefined) return { ...answer(record, ''), decision };
-  const sentence = t('{statement}: transaction {txn} held the lock.', {
-    statement: statementOf(query, record),
-    txn: txnLabel(query.world, lockTs as PlainTs),
-  });
+  const statement = statementOf(query, record);
+  const plain = plainWriteOf(query.world, lockTs as PlainTs);
+  const sentence =
+    plain === null
+      ? t('{statement}: transaction {txn} held the lock.', {
+          statement,
+          txn: txnLabel(query.world, lockTs as PlainTs),
+        })
+      : t('{statement}: {client}’s write was still being replicated.', {
+          statement,
+          client: nodeName(plain.client),
+        });
   return { ...answer(record, sentence), decision };
 }
 

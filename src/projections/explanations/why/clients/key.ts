@@ -7,7 +7,7 @@ import { countWhile } from '../../../../base/sorted.ts';
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { JournalRecord, LoomEvent } from '../../../../sim/record.ts';
 import { outsideCall } from '../../../../tikv/client/outside.ts';
-import { isPlain, type ClientRequest } from '../../../../tikv/client/request.ts';
+import { spaceOfRequest, type ClientRequest } from '../../../../tikv/client/request.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../../tikv/raftstore/bootstrap.ts';
@@ -103,7 +103,7 @@ const attemptOn = (
     query,
     'client/op-started',
     ({ event: { request } }) =>
-      isPlain(request) === (space === 'raw') && typeof valueWrittenBy(request, key) === 'string',
+      spaceOfRequest(request) === space && typeof valueWrittenBy(request, key) === 'string',
   );
 
 const surviving = <Each extends Change>(changes: readonly Each[]): Each[] =>
@@ -252,7 +252,7 @@ function loggedOrigin(query: Query, keyHistory: KeyHistory, write: KeyWrite): Or
   }
   const client = nodeName(call?.client ?? '');
   const name = shown(key);
-  const txn = startTs === null ? '' : txnLabel(query.world, startTs);
+  const txn = writerOf(query.world, write);
   const before = surviving(writes).at(-2)?.value;
   const effect = isResolved
     ? t('{client} finished that commit by resolving the lock on {key}', { client, key: name })
@@ -268,10 +268,15 @@ function loggedOrigin(query: Query, keyHistory: KeyHistory, write: KeyWrite): Or
   return { causes, claims: [{ ...wrote, op: call?.op ?? null }], effect };
 }
 
-function writeWords(world: World, key: Bytes, { applied, value, startTs }: KeyWrite): string {
+/** Names the transaction that made a write. The name is empty for a plain write. */
+const writerOf = (world: World, { startTs, isPlain }: KeyWrite): string =>
+  startTs === null || isPlain ? '' : txnLabel(world, startTs);
+
+function writeWords(world: World, key: Bytes, write: KeyWrite): string {
+  const { applied, value } = write;
   const { region, index } = applied.event;
-  const does = value === null ? 'delete' : startTs === null ? 'write' : 'commit';
-  const txn = startTs === null ? '' : txnLabel(world, startTs);
+  const txn = writerOf(world, write);
+  const does = value === null ? 'delete' : txn === '' ? 'write' : 'commit';
   return t(
     'Entry {index} of Region {region} {does, select, delete {deleted {key}} write {wrote {key} = {value}} other {committed {key} = {value}}}{isOfTxn, select, true { for transaction {txn}} other {}}.',
     { index, region, does, key: shown(key), value: shown(value ?? ''), isOfTxn: txn !== '', txn },
@@ -447,6 +452,8 @@ interface KeyWrite extends Change {
   readonly value: Bytes | null | undefined;
   /** The start timestamp of the transaction that wrote this version. It is null for a raw write or a range delete. */
   readonly startTs: PlainTs | null;
+  /** Set if a put or delete outside a transaction wrote this version. */
+  readonly isPlain?: boolean;
   readonly isRange: boolean;
 }
 
@@ -508,7 +515,7 @@ function txnWrites(query: Query, key: Bytes): Omit<KeyWrite, 'loss'>[] {
     if (event.type === 'mvcc/range-deleted') return { value: null, startTs: null, isRange: true };
     const { writeType, shortValue, startTs } = event;
     const value = writeType === 'Put' ? (shortValue ?? longValues.get(startTs)) : null;
-    return { value, startTs, isRange: false };
+    return { value, startTs, isPlain: event.isAutocommit === true, isRange: false };
   });
 }
 
@@ -615,10 +622,10 @@ function valueWrittenBy(request: ClientRequest, key: Bytes): Bytes | null | unde
 function inferOperation(
   query: Query,
   key: Bytes,
-  { applied, value, startTs }: KeyWrite,
+  { applied, value, startTs, isPlain }: KeyWrite,
 ): number | null {
-  if (startTs !== null)
-    return onlyOperation(allOf(query, 'client/txn-prewriting', having({ startTs })));
+  const type = isPlain ? 'client/autocommit-begun' : 'client/txn-prewriting';
+  if (startTs !== null) return onlyOperation(allOf(query, type, having({ startTs })));
   const client = proposalOf(query, applied)?.event.client;
   const started = allOf(
     query,

@@ -25,6 +25,8 @@ import { stateAtRecord } from '../../../topics/raft/past-state.ts';
 import { electionDecision } from '../causes/election-decision.ts';
 import { obstaclesTo } from '../causes/rule-decisions.ts';
 import { isHop } from '../waits/path-segments.ts';
+import { howWritten } from './plain-write.ts';
+import { isPlainTxnWrite } from '../../../topics/transactions/plain-writes.ts';
 
 export function operationDetails(query: Query, traced: TracedOp): AnswerRoot[] {
   const { op, client, ended, trace } = traced;
@@ -48,6 +50,7 @@ export function operationDetails(query: Query, traced: TracedOp): AnswerRoot[] {
     { ...root, claims },
     ...obstaclesTo(query, traced),
     ...awaitedElection(query, traced),
+    ...howWritten(query, traced),
     ...howServed(query, traced),
     ...(time === 0 ? [] : [durationAnswer]),
   ];
@@ -137,5 +140,7 @@ function howServed(query: Query, traced: TracedOp): AnswerRoot[] {
   if (proposed !== undefined) return [entryProgress(query, proposed.event)];
   // A store also reads data before each step of a transaction, such as a prewrite. That internal read does not explain
   // the step, so it is left out.
-  return ['read', 'write'].includes(call.kind) ? reads : [];
+  const isStep =
+    isPlainTxnWrite(traced.started.event.request) || !['read', 'write'].includes(call.kind);
+  return isStep ? [] : reads;
 }

@@ -3,7 +3,7 @@
 
 import { t } from '../../../../language/translate.ts';
 import { sameId } from '../../../../sim/record-id.ts';
-import type { ClientRequest } from '../../../../tikv/client/request.ts';
+import { spaceOfRequest, type ClientRequest } from '../../../../tikv/client/request.ts';
 import { nodeName, shown } from '../../../state/format.ts';
 import type { TracedOp } from '../waits/delays.ts';
 import { handlingRecords } from '../causes/requests.ts';
@@ -33,7 +33,7 @@ export function harmTo(query: Query, traced: TracedOp): OperationHarm | null {
 
 function lostWrite(query: Query, { calls }: TracedOp, ended: Ended): OperationHarm | null {
   const { outcome, request } = ended.event;
-  if (outcome.status !== 'ok' || !isRawWrite(request)) return null;
+  if (outcome.status !== 'ok' || !isPlainWrite(request)) return null;
   const proposed = handlingRecords(query, calls, 'raftstore/proposed').at(-1);
   const record = proposed === undefined ? null : overwriteOf(query, proposed);
   if (record === null) return null;
@@ -41,17 +41,19 @@ function lostWrite(query: Query, { calls }: TracedOp, ended: Ended): OperationHa
   return { question: t('Why was this write lost?'), effect, record };
 }
 
-const isRawWrite = ({ type }: ClientRequest): boolean =>
+const isPlainWrite = ({ type }: ClientRequest): boolean =>
   ['put', 'delete', 'cas', 'batch-put', 'batch-delete', 'delete-range'].includes(type);
 
-/** Detects a raw read that missed its key's last confirmed write, when no other write could have overwritten it. */
+/** Detects a plain read that missed its key's last confirmed write, when no other write could have overwritten it. */
 function oldValue(query: Query, { trace: span }: TracedOp, ended: Ended): OperationHarm | null {
   const { request, outcome } = ended.event;
   if (request.type !== 'get' || outcome.status !== 'ok' || outcome.result.type !== 'get')
     return null;
   const { key } = request;
   const mayWrite = (each: ClientRequest): boolean =>
-    isRawWrite(each) && (!('key' in each) || each.key === key);
+    spaceOfRequest(each) === spaceOfRequest(request) &&
+    (isPlainWrite(each) || each.type === 'commit' || each.type === 'move') &&
+    (!('key' in each) || each.key === key);
   const written = last(query, 'client/op-ended', span.from, ({ event }) => mayWrite(event.request));
   const put = written?.event.request;
   if (written?.event.outcome.status !== 'ok' || put?.type !== 'put') return null;
@@ -109,6 +111,8 @@ function transactionOf(
   query: Query,
   { op, client, trace: span, started }: TracedOp,
 ): number | null {
+  const own = last(query, 'client/autocommit-begun', span.to, having({ op }));
+  if (own !== null) return own.event.startTs;
   const begun = last(query, 'client/txn-begun', span.to, ({ id }) => id.node === client);
   const type = started.event.request.type;
   const isInside = /^(?:txn-|commit|lock|insert)/.test(type);

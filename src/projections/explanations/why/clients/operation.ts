@@ -68,6 +68,7 @@ import { obstaclesTo } from '../causes/rule-decisions.ts';
 import { stepAround } from '../../../topics/clients/step-requests.ts';
 import { releaseWords, upcomingLockWords } from './upcoming-lock.ts';
 import { withValue } from './values.ts';
+import { delaysToBlame, plainWriteRemarks } from './plain-write.ts';
 
 export function whyClient(query: Query, id: NodeId): Explanation {
   const state = query.world.clients[id];
@@ -348,7 +349,7 @@ function explainMissedSafeTs(query: Query, traced: TracedOp): OpFinding | null {
  */
 function explainDelay(query: Query, traced: TracedOp): OpFinding | null {
   const { trace, delays, ended } = traced;
-  const costliest = costliestDelay(query, delays, regionOf(traced));
+  const costliest = costliestDelay(query, delaysToBlame(traced), regionOf(traced));
   const isOk = ended?.event.outcome.status === 'ok';
   if (costliest === null || (isOk && 10 * timeOf(delays) < lengthOf(trace))) return null;
   const { delay, suspects, blame, fault, time } = costliest;
@@ -391,6 +392,7 @@ function explainDelay(query: Query, traced: TracedOp): OpFinding | null {
     remarks: [
       upcomingLockWords(query, traced) ?? releaseWords(query, traced) ?? [],
       backlogs.map(({ sentence }) => sentence),
+      plainWriteRemarks(query, traced),
     ].flat(),
     claims,
     root,

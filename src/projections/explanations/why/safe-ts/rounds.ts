@@ -33,6 +33,7 @@ import { whyFrozen, whySet } from '../causes/scheduling.ts';
 import { withZonesAt } from '../causes/past-zones.ts';
 import { changeOf, settingAt } from '../../../topics/cluster/past-settings.ts';
 import { ruleStatus } from '../../../topics/rules/decisions.ts';
+import { plainWriteOf } from '../../../topics/transactions/plain-writes.ts';
 
 export const RESOLVED_TS_ENABLE = 'resolved-ts.enable';
 const INTERVAL = 'resolved-ts.advance-ts-interval';
@@ -164,10 +165,17 @@ export function roundBlocker(query: Query, round: Round): SafeTsBlocker | null {
   if (event.lock === null) return null;
   const { key, startTs, isInMemory } = event.lock;
   const txn = txnLabel(query.world, startTs);
-  const effect = t(
-    '{isInMemory, select, true {transaction {txn} had locked {key} in {leader}’s memory} other {transaction {txn} had a prewrite lock on {key}}}',
-    { isInMemory, txn, key: shown(key), leader: nodeName(id.node) },
-  );
+  const plain = plainWriteOf(query.world, startTs);
+  const effect = plain
+    ? t('{leader} was still replicating {client}’s write of {key}', {
+        leader: nodeName(id.node),
+        client: nodeName(plain.client),
+        key: shown(key),
+      })
+    : t(
+        '{isInMemory, select, true {transaction {txn} had locked {key} in {leader}’s memory} other {transaction {txn} had a prewrite lock on {key}}}',
+        { isInMemory, txn, key: shown(key), leader: nodeName(id.node) },
+      );
   const from = last(query, 'client/txn-prewriting', round, having({ startTs }))?.at ?? at;
   const causes = whyLocked(query, startTs, { from, to: at }, key);
   return withDecision(query, safeTsBlocker('lock', round, effect, causes));

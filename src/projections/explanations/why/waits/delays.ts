@@ -76,6 +76,7 @@ import { stateAt } from '../../../topics/raft/past-state.ts';
 import { isLeading } from '../../../topics/cluster/replica-state.ts';
 import { settingAt } from '../../../topics/cluster/past-settings.ts';
 import { decisionBehind } from '../causes/rule-decisions.ts';
+import { plainWriteOf } from '../../../topics/transactions/plain-writes.ts';
 
 export interface Delay extends PathSegment {
   /** Describes what the time was spent on. Its `because` gives the reasons for the delay. */
@@ -415,7 +416,7 @@ function latchHolder(query: Query, store: NodeId, { to, facts, isOpen }: PathSeg
   return call === null || isRoutine(call) ? [] : requestOf(query, operationOfMessage(query, only));
 }
 
-/** Explains the conflict that made a money transfer restart, using the last matching error sent to its client. */
+/** Explains the conflict that made a transfer or a plain write restart, using the last matching error sent to its client. */
 function conflictOf(query: Query, { client, facts, from, to }: PathSegment): Cause[] {
   const end = query.records.numbered(facts.record ?? -1);
   const answers = during(query, 'network/sent', { from, to }, ({ event }) => event.to === client);
@@ -433,17 +434,24 @@ function lockCause(
   { key, startTs }: Lock,
   because: Cause['because'],
 ): Cause {
-  const sentence = t('{key} was locked by transaction {txn}.', {
-    key: shown(key),
-    txn: txnLabel(query.world, startTs),
-  });
+  const plain = plainWriteOf(query.world, startTs);
+  const sentence =
+    plain === null
+      ? t('{key} was locked by transaction {txn}.', {
+          key: shown(key),
+          txn: txnLabel(query.world, startTs),
+        })
+      : t('The leader held {key} in memory while it replicated {client}’s write.', {
+          key: shown(key),
+          client: nodeName(plain.client),
+        });
   // The lock may be gone by the time the client learns of it, so use the time at which the store sent its response.
   const reply =
     record.event.type === 'client/lock-met'
       ? withId(query, 'network/sent', record, record.cause)
       : null;
   const { at } = reply ?? record;
-  const op = lockingOf(query, startTs, at, key)?.event.op ?? null;
+  const op = plain?.op ?? lockingOf(query, startTs, at, key)?.event.op ?? null;
   return {
     ...cause('locked', record, sentence, because),
     decision: decisionBehind(query, reply ?? record)?.decision ?? null,
@@ -539,6 +547,9 @@ export function whyLocked(
   span: Interval,
   key?: Bytes,
 ): Cause[] {
+  const plain = plainWriteOf(query.world, startTs);
+  if (plain !== null)
+    return [...mainDelays(query, [plain.op], span, lengthOf(span)), ...requestOf(query, plain.op)];
   const locking = lockingOf(query, startTs, span.from, key);
   if (locking === null || startTs === 'max') return [];
   const client = locking.id.node;

@@ -183,7 +183,9 @@ function termsIn(columns: readonly LogsColumn[]): number[] {
 }
 
 const keyOf = (outcome: EntryOutcome | null): MapKey | null =>
-  outcome?.entry.content.type === 'put' ? { space: outcome.entry.space, key: outcome.entry.content.key } : null;
+  outcome?.entry.content.type === 'put'
+    ? { space: outcome.entry.space, key: outcome.entry.content.key }
+    : null;
 
 function singleLog(logs: readonly ReplicaLog[], highlight: readonly string[]): ReplicaLog[] {
   const marked = logs.filter(({ store }) => highlight.includes(`store:${store}`));

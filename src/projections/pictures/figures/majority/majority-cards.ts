@@ -15,9 +15,10 @@ import type { Replica } from '../../../state/raft.ts';
 import { linkKey } from '../../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
 import type { LoggedPut } from './majority-groups.ts';
-import { putIn } from '../kit/entry-put.ts';
+import { hidesValue, putIn } from '../kit/entry-put.ts';
 import type { MapKey } from '../../../topics/pd/ordered-map.ts';
 import type { EntryContent } from '../../../../tikv/raftstore/event.ts';
+import { storeValueOf } from '../kit/store-data.ts';
 
 /** A store's newest value for the key: `open` if uncommitted, `missed` if the store lacks the last committed write. */
 export interface ValueCopy {
@@ -53,7 +54,7 @@ function valuePut(content: EntryContent, { space, key }: MapKey): Bytes | null {
   return put?.space === space && put.key === key ? put.value : null;
 }
 
-/** Finds a key's last applied value in the journal, because a snapshot or compaction may have removed its entry. */
+/** Finds a raw key's last applied value in the journal, because a snapshot or compaction may have removed its entry. */
 function appliedValue(
   { records }: FigureRun,
   { region, applied }: Replica,
@@ -68,8 +69,7 @@ function appliedValue(
     for (const { index, term, content } of event.entries) {
       const value = valuePut(content, key);
       if (value === null || terms.get(index) !== term) continue;
-      if (index <= applied && index > (newest?.index ?? 0))
-        newest = { index, value };
+      if (index <= applied && index > (newest?.index ?? 0)) newest = { index, value };
     }
   }
   return newest?.value ?? null;
@@ -83,20 +83,27 @@ function copyOf(
 ): ValueCopy {
   const { world } = run;
   const last = lastIndexOf(world, replica);
-  const newestPut = replica.log.entries.findLast(
-    ({ index, content }) => index <= last && valuePut(content, key) !== null,
+  const newest = replica.log.entries.findLast(
+    ({ index, content }) =>
+      index <= last && (valuePut(content, key) !== null || hidesValue(content, key)),
   );
+  const value = newest === undefined ? null : valuePut(newest.content, key);
   const wanted = committed?.space === key.space && committed.key === key.key ? committed : null;
-  if (newestPut !== undefined) {
-    const value = valuePut(newestPut.content, key);
-    const isWanted = newestPut.index === wanted?.index && newestPut.term === wanted.term;
+  if (newest !== undefined && value !== null) {
+    const isWanted = newest.index === wanted?.index && newest.term === wanted.term;
     if (isWanted) return { value, state: 'current' };
-    if (newestPut.index < (wanted?.index ?? 0)) return { value, state: 'missed' };
-    return { value, state: hasEntry(world, replica, newestPut) === 'yes' ? 'current' : 'open' };
+    if (newest.index < (wanted?.index ?? 0)) return { value, state: 'missed' };
+    return { value, state: hasEntry(world, replica, newest) === 'yes' ? 'current' : 'open' };
   }
   if (wanted !== null && replica.applied >= wanted.index)
     return { value: wanted.value, state: 'current' };
-  return { value: appliedValue(run, replica, key), state: wanted === null ? 'current' : 'missed' };
+  // A transaction may have changed a transactional key, and only the store's versions have that value.
+  const applied =
+    key.space === 'txn' ? storeValueOf(world, replica, key).value : appliedValue(run, replica, key);
+  return {
+    value: applied === false ? null : applied,
+    state: wanted === null ? 'current' : 'missed',
+  };
 }
 
 function statusWithoutReplica({ world, records }: FigureRun, region: RegionId, store: NodeId) {

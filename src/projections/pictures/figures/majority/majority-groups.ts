@@ -7,7 +7,7 @@ import { mapRegions, regionAt } from '../../../topics/cluster/region-map.ts';
 import type { LogEntry, Replica } from '../../../state/raft.ts';
 import type { World } from '../../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
-import { putIn, type EntryPut } from '../kit/entry-put.ts';
+import { hidesValue, putIn, type EntryPut } from '../kit/entry-put.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 
 export interface LoggedPut extends EntryPut {
@@ -31,18 +31,29 @@ export interface ElectingGroup {
   readonly recordIndex: number;
 }
 
-/** Returns the Region's newest put, ignoring keys that a split has since moved to another Region. */
+/** Returns the Region's newest put, ignoring keys that a split has since moved, or a transaction has changed. */
 export function lastPut(world: World, region: RegionId, isCommitted: boolean): LoggedPut | null {
   const regions = mapRegions(world);
-  const isPutInRegion = ({ content }: LogEntry): boolean => {
+  const replicas = replicasOf(world, region);
+  const isOutdated = (put: EntryPut, index: number): boolean =>
+    replicas.some(({ log, commit }) =>
+      log.entries.some(
+        (each) => each.index > index && each.index <= commit && hidesValue(each.content, put),
+      ),
+    );
+  const isPutInRegion = ({ index, content }: LogEntry): boolean => {
     const put = putIn(content);
-    return put !== null && regionAt(regions, boundOf(put.space, put.key)) === region;
+    return (
+      put !== null &&
+      regionAt(regions, boundOf(put.space, put.key)) === region &&
+      !isOutdated(put, index)
+    );
   };
   const newestOn = ({ log, commit }: Replica) =>
     log.entries.findLast(
       (entry) => (!isCommitted || entry.index <= commit) && isPutInRegion(entry),
     );
-  const [newest] = replicasOf(world, region)
+  const [newest] = replicas
     .flatMap((replica) => newestOn(replica) ?? [])
     .toSorted((a, b) => b.term - a.term || b.index - a.index);
   if (newest === undefined) return null;
