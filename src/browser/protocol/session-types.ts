@@ -215,8 +215,8 @@ export interface RecordListener {
   records(batch: readonly JournalRecord[], reached: Micros): void;
 }
 
-/** The result of issuing a command: the number of the operation that it started, if any, or why it was rejected. */
-export type IssueResult = Read<{ readonly op: number | null }>;
+/** The result of issuing a command: the number of the operation that it started, if any, and its line, or why it was rejected. */
+export type IssueResult = Read<{ readonly op: number | null; readonly line?: string }>;
 
 export type Done = Read<unknown>;
 

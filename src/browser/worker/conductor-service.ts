@@ -638,5 +638,7 @@ class ConductorService {
 
 function issueResultOf(answer: RunAnswer): IssueResult {
   if (!answer.ok) return withoutPlace(answer);
-  return { ok: true, op: answer.kind === 'command' ? answer.op : null };
+  return answer.kind === 'command'
+    ? { ok: true, op: answer.op, line: answer.line }
+    : { ok: true, op: null };
 }

@@ -1,11 +1,14 @@
-// Tests choosing an edition (engine version) through the page's URL.
+// Tests choosing an edition (engine version) and a kind of keys through the page's URL.
 
 // @ci
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { kindOfKey } from '../../projections/explanations/actions/key-kinds.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { fakePage } from '../../testing/harness/fakes/fake-page.ts';
+import type { SettingChanges } from '../../tikv/config.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import type { OpenRequest } from '../protocol/protocol.ts';
 
 async function pageIn(edition: string, link: string | null = null) {
   vi.stubGlobal('navigator', {});
@@ -50,5 +53,37 @@ test.each([
 ])('edition=%s is refused', async (edition, words) => {
   const { session, editionsAfter } = await pageIn(edition);
   expect(await editionsAfter()).toEqual([NEWEST_EDITION]);
+  expect(session.state().notices).toMatchObject([{ reason: expect.stringContaining(words) }]);
+});
+
+async function sampledPage(request: Partial<OpenRequest>, settings: SettingChanges = {}) {
+  vi.stubGlobal('navigator', {});
+  const first = { stores: 3, clients: 1, seed: 1, settings, filled: true } as const;
+  const page = await fakePage({ memory: 'A test.', first, ...request });
+  onTestFinished(page.close);
+  return page;
+}
+
+test.each([
+  [{}, {}, 'txn', []],
+  [{ api: 'raw' }, {}, 'raw', []],
+  [{}, { 'client.raw-keys': true }, 'raw', []],
+  [{ edition: '6' }, {}, 'raw', ['ann', 'bob', 'joe']],
+])('with %o and %o, the sample keys are %s, and these convert: %j', async (...row) => {
+  const [request, settings, kind, converting] = row;
+  const { call, session } = await sampledPage(request, settings);
+  const world = await call.state();
+  expect(['ann', 'bob', 'joe'].map((key) => kindOfKey(world, key))).toEqual([kind, kind, kind]);
+  expect(world.samples.raw).toEqual(converting);
+  const dialects: unknown[] = [];
+  session.onRecords({ reset: (begin) => dialects.push(begin?.dialect), records: () => undefined });
+  expect(dialects).toEqual([world.dialect]);
+});
+
+test.each([
+  [{ api: 'both' }, 'is not a kind of key'],
+  [{ api: 'txn', edition: '6' }, 'always has api raw'],
+])('%o gets a notice', async (request, words) => {
+  const { session } = await sampledPage(request);
   expect(session.state().notices).toMatchObject([{ reason: expect.stringContaining(words) }]);
 });

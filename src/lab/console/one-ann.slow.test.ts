@@ -1,5 +1,5 @@
-// Tests that no UI control creates both a raw and a transactional key with the same name, and that the console suggests
-// an alternative if a command would.
+// Tests that no UI control creates both a raw and a transactional key with the same name, in a cluster whose
+// sample keys convert.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -11,8 +11,6 @@ import { storyOf } from '../../projections/explanations/story/story.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { readLine } from './console.ts';
-import { suggestionFor, otherKindNote } from './suggested-line.ts';
 import type { InMemory } from '../in-memory/in-memory.ts';
 import type { ClusterLab } from '../lab.ts';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
@@ -105,26 +103,6 @@ test('loading many keys overwrites nothing, even when repeated and mixed with ot
   expect(keys).toEqual(expect.arrayContaining(['txn ann=70', 'txn bob=100', 'txn zoe=100']));
   expect(orderedMap(world).spaces).toEqual(['txn']);
   expect(orderedMap(world).regions.length).toBeGreaterThan(4);
-});
-
-test.each([
-  ['try prepare', 'put ann 5', 'try put ann 5', true],
-  ['try prepare', 'c2: get ann', 'c2: read ann', false],
-  ['try prepare', 'scan a z limit 5', 'try scan a z limit 5', false],
-  ['try prepare', 'split r', 'try split r', true],
-  ['try prepare; begin', 'put ann 5', undefined, false],
-  ['', 'put ann 5', undefined, false],
-  ['', 'read ann', 'get ann', false],
-  ['', 'move 30 ann bob', 'try move 30 ann bob', false],
-  ['', 'split bob --txn', 'try split bob', true],
-  ['', 'begin', 'try begin as A', false],
-  ['begin', 'put ann 5', null, true],
-])('after “%s”, %s probably means %s', async (before, line, meant, warns) => {
-  const lab = await labAfter(before);
-  const read = readLine(line, lab.names());
-  expect(suggestionFor(lab.world, read)?.line).toBe(meant);
-  expect(otherKindNote(lab.world, read) !== null).toBe(warns);
-  await runAll(lab, [meant ?? '']);
 });
 
 test('a raw Region boundary among transactional keys is labeled as raw', async () => {

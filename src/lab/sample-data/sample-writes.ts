@@ -1,6 +1,7 @@
 // Writes a new cluster's sample keys, and runs it up to the state in which the page first shows it.
 
 import type { Dialect } from '../../projections/state/dialect.ts';
+import type { Bytes } from '../../base/bytes.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import type { Mark } from '../../sim/mark.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
@@ -27,6 +28,7 @@ export async function runOpening(
 
 /** The sample keys that a new user sees. Each write is one log entry. */
 const FIRST_WRITES = { ann: '100', bob: '70', joe: '30' } as const;
+export const isSampleName = (key: Bytes): boolean => Object.hasOwn(FIRST_WRITES, key);
 const ANSWER_TIMEOUT: Micros = 10_000_000;
 /** How long to keep running after the last response, so that every store has applied the write. */
 const SETTLE_TIME: Micros = 600_000;

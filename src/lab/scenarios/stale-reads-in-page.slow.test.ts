@@ -54,12 +54,12 @@ test.each([
   ]);
 });
 
-test('one Undo takes back the read, the switch and the conversion', async () => {
+test('one Undo takes back the read and the switch', async () => {
   const lab = await labAfter(FIRST_STALE_READ);
   expect(raftRegionText(lab.world, 1).match(/safe-ts .+ ago/g)).toHaveLength(3);
   await undoNewest(lab);
   expect(raftRegionText(lab.world, 1)).not.toContain('safe-ts');
-  expect(lab.world.samples.raw).toContain('ann');
+  expect(lab.world.settings['resolved-ts.enable']).toBe(false);
 });
 
 test('an old or missing value is explained', async () => {
@@ -114,16 +114,14 @@ test('a store that is cut off from the others is not said to hold up a stale rea
 });
 
 test('a suggested line keeps the typed line’s options', async () => {
-  const lab = await labAfter('put own 1');
+  const lab = await labAfter('put own 1 --raw');
   const meant = (line: string) =>
     suggestionFor(lab.world, readLine(line, namesOf(lab.world)))?.line;
   expect(meant('read ann --stale 3s --store s2')).toBe('try read ann --stale 3s --store s2');
-  expect(meant('read ann --path lease')).toBe('get ann --path lease');
-  expect(meant('read own --stale 3s')).toBeNull();
   expect(await lab.run('try read own --stale 3s')).toMatchObject({ kind: 'cannot-try' });
   expect(await lab.run('try read at 1')).toMatchObject({ ok: false });
   await runAll(lab, ['config set resolved-ts.enable true']);
-  expect(meant('read ann --max-stale 2s')).toBe('try read ann --max-stale 2s');
+  expect(meant('read ann --max-stale 2s')).toBeUndefined();
 });
 
 test('an idle cluster with resolved-ts adds nothing to Messages or to the figure of timestamps', async () => {

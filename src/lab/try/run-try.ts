@@ -23,10 +23,11 @@ import { duration } from '../../projections/state/format.ts';
 import { SETUP_TXN } from '../../projections/state/samples.ts';
 import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
 import type { Command } from '../../sim/command.ts';
-import type { Mark, StepMark } from '../../sim/mark.ts';
+import { opensWithSamples, type Mark, type StepMark } from '../../sim/mark.ts';
 import type { ClientRequest, ClientResult } from '../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { LabCore } from '../core/lab-core.ts';
+import { isSampleName } from '../sample-data/sample-writes.ts';
 import { runStep, spreadKeys, STEP_WITHIN, type IssueCommand } from './run-step.ts';
 import { settleInTurn } from '../core/settle.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
@@ -195,7 +196,11 @@ class ActionRun {
   async #awaitStaleReady({ keys, read }: StaleReadRequest): Promise<void> {
     const { world, conductor } = this.#lab;
     const hasSetUp = this.#issued.length > 0;
-    const newKeys = keys.filter((key) => hasSetUp || world.samples.converted.includes(key));
+    const hasOwnSamples = !world.dialect.convertsSamples && opensWithSamples(conductor.commands);
+    const newKeys = keys.filter(
+      (key) =>
+        hasSetUp || world.samples.converted.includes(key) || (hasOwnSamples && isSampleName(key)),
+    );
     const firstTs = Math.max(
       0,
       ...newKeys.map((key) => Number(versionsOfKey(world, key)?.writes.at(-1)?.commitTs ?? 0)),

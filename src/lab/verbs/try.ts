@@ -29,6 +29,13 @@ function readRequest(word: RequestVerb, args: Args, client: NodeId): TryRequest 
   const verb = [...DATA_VERBS, ...TXN_VERBS].find(({ usage }) => usage.startsWith(`${word} `));
   // The offer chooses the kind of key, so the request is read as if every key were raw.
   const action = verb?.read(args.withoutKinds(), client);
+  if (args.namedKind !== null)
+    throw new LineProblem(
+      t('try chooses the kind of key by itself. Leave out either try or --{kind}.', {
+        kind: args.namedKind,
+      }),
+      null,
+    );
   // Reject a keyless `read at 12`, which parses as a query rather than a client request.
   if (action?.type !== 'command' || action.command.type !== 'request')
     throw new LineProblem(t('Name a key to read: try read ann --stale 3s'), args.place());
@@ -121,7 +128,7 @@ export const TRY: Verb = {
   what: () =>
     paragraph([
       t(
-        'Does what one of the workbench’s first six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional, and load is Write many keys. tie, cut, abandon, reader and snapshot are the steps that the headline offers. Under traffic it also offers divide, which splits the raw keys into six Regions, scatter, which also sends the traffic to all keys, grow, which adds three stores, and repair, which makes all slow disks and links normal again. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on. zone puts a node in a zone, and gives a new zone its latencies.',
+        'Does what one of the workbench’s first six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes an old cluster’s raw sample keys transactional, and load is Write many keys. tie, cut, abandon, reader and snapshot are the steps that the headline offers. Under traffic it also offers divide, which splits the raw keys into six Regions, scatter, which also sends the traffic to all keys, grow, which adds three stores, and repair, which makes all slow disks and links normal again. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on. zone puts a node in a zone, and gives a new zone its latencies.',
       ),
       t(
         'step does what a button in Transactions does, and then settles. The first step begins a transaction in the mode none, read-committed, optimistic, pessimistic or lock-reads. write also takes +10 or -10.',

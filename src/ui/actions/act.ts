@@ -17,8 +17,8 @@ const userPerspective = (): Perspective => ({
   isRuleSecret: isCaseOpen(useScene.getState()),
 });
 
-const lineOf = (command: Command): string =>
-  revealsRule(command, userPerspective()) ? command.type : printCommand(command);
+const lineOf = (command: Command, line = printCommand(command)): string =>
+  revealsRule(command, userPerspective()) ? command.type : line;
 
 /** Issues a command and adds it to the user's command log. */
 export async function issueLogged(
@@ -29,7 +29,7 @@ export async function issueLogged(
   const closeSelection = selectionCloser();
   const result = await session.give(command, mark);
   if (result.ok) closeSelection(command);
-  logIssued(session, lineOf(command), result);
+  logIssued(session, lineOf(command, result.ok ? result.line : undefined), result);
   return result;
 }
 

@@ -78,7 +78,7 @@ test('a key’s actions depend on whether it is raw or transactional, and say wh
     commands: [{ request: { space: 'raw' } }],
   });
   expect(action('read', rawAnn, world)?.commands).toMatchObject([{ request: { type: 'get' } }]);
-  expect(action('read')?.commands).toMatchObject([{ request: { type: 'read' } }]);
+  expect(action('read')?.commands).toMatchObject([{ request: { type: 'get', space: 'txn' } }]);
   expect(action('versions', rawAnn)?.unavailable).toMatch(/raw key/);
   expect(action('write', rawAnn)?.unavailable).toMatch(/commit or roll back/);
 });

@@ -4,7 +4,6 @@ import { printCommand } from '../../lab/commands/print-command.ts';
 import { namesOf } from '../../lab/console/completions.ts';
 import { readLine } from '../../lab/console/console.ts';
 import { lookAlikeNote } from '../../lab/console/look-alikes.ts';
-import { otherKindNote } from '../../lab/console/suggested-line.ts';
 import { quotesNote } from '../../lab/syntax/curly-quotes.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -28,16 +27,13 @@ export async function runTyped(
   // Untranslated: this is a console line.
   const lineToRun =
     recovery === null ? line : `${printCommand({ type: 'pd', request: recovery })} --dry-run`;
-  const otherKind = otherKindNote(source.world, readLine(line, namesOf(source.world)));
   const { answer } = await runLine(session, lineToRun, options);
   if (recovery !== null) {
     setViewer({ recovery });
     closePalette();
   }
   closeNotice(WARNING);
-  const text = answer.ok
-    ? (quotesNote(line) ?? lookAlikeNote(line, namesOf(source.world)) ?? otherKind)
-    : null;
+  const text = answer.ok ? (quotesNote(line) ?? lookAlikeNote(line, namesOf(source.world))) : null;
   if (text !== null) showNotice({ topic: WARNING, isPassing: true, text });
   return answer;
 }

@@ -50,7 +50,8 @@ export function kindOfKey(world: World, key: Bytes): KeySpace | null {
   const { raw, converted } = world.samples;
   if (txnKeys(world).some((each) => each.key === key)) return 'txn';
   if (raw.includes(key) || rawKeys(world).some((each) => each.key === key)) return 'raw';
-  return converted.includes(key) || versionsOfKey(world, key) !== null ? 'txn' : null;
+  if (converted.includes(key) || versionsOfKey(world, key) !== null) return 'txn';
+  return !world.dialect.convertsSamples && isKeyOfKind(world, 'raw', key) ? 'raw' : null;
 }
 
 const runningLoads = ({ clients }: World): Load[] =>
@@ -87,6 +88,9 @@ function commonerKind(world: World): KeySpace {
   return versionsNow(world).length >= Math.max(1, rawKeys(world).length) ? 'txn' : 'raw';
 }
 
+const mayStillHappen = ({ outcome, abandoned }: Operation): boolean =>
+  abandoned || outcome?.status === 'undetermined';
+
 /** Whether a key of this kind exists, or a request, a load or an open transaction may still create it. */
 export function isKeyOfKind(world: World, space: KeySpace, key: Bytes): boolean {
   if (valueIn(world, space, key) !== null) return true;
@@ -95,8 +99,6 @@ export function isKeyOfKind(world: World, space: KeySpace, key: Bytes): boolean 
   if (!world.kindsWritten[space]) return false;
   const creates = ({ request }: Operation): boolean =>
     spaceOfRequest(request) === space && keysCreatedBy(request).includes(key);
-  const mayStillHappen = ({ outcome, abandoned }: Operation): boolean =>
-    abandoned || outcome?.status === 'undetermined';
   const isRequested = Object.values(world.clients).some(
     ({ open, ended }) =>
       open.some(creates) || ended.some((each) => mayStillHappen(each) && creates(each)),
@@ -130,21 +132,33 @@ export const kindToCreate = (world: World): KeySpace =>
     ? 'txn'
     : newKeyKind(world);
 
+/** A stored cluster's sample keys convert in one batch request, whose size is limited. */
+const STORED_SAMPLES_MAX = 60;
+
 /**
  * Whether a new raw key can be a sample key. It cannot if the user has other raw keys, because those would stay raw
  * when the sample keys become transactional.
  */
 export const takesSamples = (world: World): boolean =>
-  (world.dialect.convertsSamples || world.samples.raw.length > 0) &&
+  (world.dialect.convertsSamples ||
+    (world.samples.raw.length > 0 && world.samples.raw.length < STORED_SAMPLES_MAX)) &&
   rawKeys(world).every(({ key }) => world.samples.raw.includes(key));
 
 const FIRST_NAMES = ['ann', 'bob', 'joe', 'zoe', 'eve', 'kim', 'max', 'sam'];
+
+/** Returns the names that traffic, or a write with an unknown outcome, may still create. */
+const possibleNames = (world: World): Bytes[] => [
+  ...(trafficLoad(world) === null ? [] : PEOPLE),
+  ...Object.values(world.clients).flatMap(({ ended }) =>
+    ended.filter(mayStillHappen).flatMap(({ request }) => keysCreatedBy(request)),
+  ),
+];
 
 /** Returns all key names in use, raw or transactional, including those about to be written. */
 export const takenNames = (world: World): Set<Bytes> =>
   new Set([
     ...runningLoads(world).flatMap(plannedNames),
-    ...(trafficLoad(world) === null || world.dialect.convertsSamples ? [] : PEOPLE),
+    ...(world.dialect.convertsSamples ? [] : possibleNames(world)),
     ...world.samples.converted,
     ...world.samples.raw,
     ...[...rawKeys(world), ...versionsNow(world)].map(({ key }) => key),

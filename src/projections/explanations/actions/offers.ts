@@ -124,7 +124,7 @@ function writeOffer(world: World, restartsStores: boolean): ActionOffer {
   const needs = {
     space,
     locate: needsLeader ? [pair.key] : [],
-    ...(space === 'raw' && { convert: [] }),
+    ...(!isExplicit && { convert: [] }),
   };
   const offer = withSetup(world, plan, needs);
   return offer.ok ? { ...offer, isSample: space === 'raw' && takesSamples(world) } : offer;

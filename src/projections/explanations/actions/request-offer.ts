@@ -1,6 +1,7 @@
 // Plans a client request so that it matches its key's kind, raw or transactional. A new key gets the kind that the
 // cluster already uses.
 
+import type { Bytes } from '../../../base/bytes.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import {
   isBasic,
@@ -9,12 +10,13 @@ import {
   type PlainRequest,
 } from '../../../tikv/client/request.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
+import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';
 import { nextTransaction } from '../../topics/cluster/selectors.ts';
 import { shown } from '../../state/format.ts';
 import { SETUP_TXN } from '../../state/samples.ts';
 import type { World } from '../../state/world.ts';
-import { kindOfKey, kindToCreate, newKeyKind, takesSamples } from './key-kinds.ts';
+import { isKeyOfKind, kindOfKey, kindToCreate, newKeyKind, takesSamples } from './key-kinds.ts';
 import { isInTransaction, withSetup } from './obstacles.ts';
 import {
   inTransaction,
@@ -58,7 +60,7 @@ export function requestOffer(world: World, client: NodeId, request: ClientReques
   if (request.type === 'read') return readOffer(world, request, planOf(request));
   if (request.type === 'begin') return withSetup(world, planOf(request));
   if (!isKeyRequest(request)) return planOf(request);
-  const known = 'key' in request ? kindOfKey(world, request.key) : null;
+  const known = 'key' in request ? knownKind(world, request.key) : null;
   const creates = known === null && 'value' in request;
   if ((known ?? (creates ? kindToCreate(world) : newKeyKind(world))) === 'raw')
     return { ...planOf(request), isSample: creates && takesSamples(world) };
@@ -83,6 +85,11 @@ export function requestOffer(world: World, client: NodeId, request: ClientReques
     );
   return withSetup(world, planOf(...inTransaction(nextTransaction(world), write)));
 }
+
+/** Also counts a transactional key that is about to be written, so that no raw key takes its name. */
+const knownKind = (world: World, key: Bytes): KeySpace | null =>
+  kindOfKey(world, key) ??
+  (!world.dialect.convertsSamples && isKeyOfKind(world, 'txn', key) ? 'txn' : null);
 
 /** Plans a `read`. It first converts raw sample keys, which `read` cannot see. A stale read enables resolved-ts. */
 function readOffer(

@@ -155,7 +155,7 @@ test('a key’s actions depend on whether it is raw or transactional', async () 
   const live = await after(`${ACCOUNTS}; put bob 5; wait 1s`);
   const raw: Entity = { type: 'key', key: 'bob', space: 'raw' };
   expect(effectsByLabel(live, key('bob'))).toMatchObject({
-    Read: 'read bob',
+    Read: 'get bob --txn',
     'Split here': 'try split bob',
     'Read as of 3 s ago': 'try read bob --stale 3s',
     'Read as fresh as the nearest replica can': 'try read bob --max-stale 3s',

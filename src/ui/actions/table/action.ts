@@ -46,7 +46,7 @@ export interface Action {
   readonly keywords?: readonly string[];
   /** The commands that the action issues. The palette shows them as console lines. */
   readonly commands?: readonly Command[];
-  /** The action's console line, if it is not a command. */
+  /** The action's console line, if it is not a command, or if the command's line depends on the cluster's keys. */
   readonly line?: string;
   /** The console verbs that the action will use, so that a challenge can forbid it even without `commands` or `line`. */
   readonly verbs?: readonly string[];

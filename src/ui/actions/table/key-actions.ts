@@ -1,7 +1,8 @@
 // Defines the actions on a key. Each respects whether the key is raw or transactional, and never creates the other kind.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import { kindOfKey } from '../../../projections/explanations/actions/key-kinds.ts';
+import { printCommandFor } from '../../../lab/commands/print-command.ts';
+import { kindOfKey, plainKind } from '../../../projections/explanations/actions/key-kinds.ts';
 import { isInTransaction } from '../../../projections/explanations/actions/obstacles.ts';
 import { valueIn } from '../../../projections/topics/clients/other-key-space.ts';
 import { mapRegions, regionAt } from '../../../projections/topics/cluster/region-map.ts';
@@ -96,21 +97,25 @@ function writeAndRead(world: World, { key, space }: KeyEntity): ActionDefs {
   const read = { label: t('Read'), title: t('Read {name}', { name }), icon: 'search' } as const;
   const isRaw = space === 'raw';
   const unavailable = isRaw ? ifNoFreeClient(world) : undefined;
-  const request = isRaw
-    ? ({ type: 'get', key } as const)
-    : ({ type: 'read', keys: [key], at: null } as const);
+  // A lesson from before plain transactional requests expects a `read`.
+  const isPlain = isRaw || !world.dialect.convertsSamples;
+  const request: ClientRequest = isPlain
+    ? { type: 'get', key, ...(!isRaw && { space: 'txn' }) }
+    : { type: 'read', keys: [key], at: null };
   if (client === undefined)
     return {
       write: { ...write, unavailable: noClient() },
       read: { ...read, ...byNewReader(world, request) },
     };
+  const command: Command = { type: 'request', client, request };
   return {
     write: {
       ...write,
       unavailable,
-      hint: isRaw
-        ? t('Choose a value, and {client} writes it as one log entry.', { client })
-        : t('Choose a value, and {client} writes it in a transaction.', { client }),
+      hint:
+        isPlain && !isInTransaction(world, client)
+          ? t('Choose a value, and {client} writes it as one log entry.', { client })
+          : t('Choose a value, and {client} writes it in a transaction.', { client }),
       verbs: ['put'],
       run({ source }) {
         const value = valueIn(source.world, space ?? 'txn', key) ?? '';
@@ -123,7 +128,8 @@ function writeAndRead(world: World, { key, space }: KeyEntity): ActionDefs {
       hint: isInTransaction(world, client)
         ? t('{client} reads {name} in its open transaction.', { client, name })
         : t('{client} asks for the newest value of {name}.', { client, name }),
-      commands: [{ type: 'request', client, request }],
+      commands: [command],
+      line: printCommandFor(command, (each) => plainKind(world, each)),
     },
   };
 }

@@ -1,7 +1,7 @@
 // Tests which rows the palette lists for the typed text, and which row Enter chooses.
 
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { labOf, runAll, txnLabOf } from '../../../testing/harness/drivers/lab-of.ts';
 import type { Action } from '../../actions/table/action.ts';
 import { TextIndex } from '../search/text-search.ts';
 import { placementOf } from './placement.ts';
@@ -115,6 +115,15 @@ test('a line that equals an action’s command is listed once, as that action', 
   expect(titles('kill 3')[0]).toEqual(['Do', 'Kill S3, the leader']);
   expect(titles('kill s3')[0]).toEqual(['Do', 'Kill S3, the leader']);
   expect(listing('kill s9').sections[0]?.rows[0]?.note).toContain('Stores: s1 to s3');
+});
+
+test('a line that would make a twin shows its refusal, and nothing else is suggested', async () => {
+  const own = await txnLabOf();
+  await runAll(own, ['put ann 1']);
+  const [doing] = listing('put ann 2 --raw', { world: own.world }).sections;
+  expect(doing?.rows).toMatchObject([
+    { id: 'line', note: expect.stringContaining('a second ann') },
+  ]);
 });
 
 test('a word lists what can be done, learned and looked up, and the unavailable last', () => {

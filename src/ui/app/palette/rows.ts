@@ -1,13 +1,14 @@
 // Computes the command palette's rows for the typed text, and the default row that Enter picks.
 
 import { toHalfWidth } from '../../../base/full-width.ts';
-import { printCommand } from '../../../lab/commands/print-command.ts';
+import { printCommandFor } from '../../../lab/commands/print-command.ts';
 import { verbOf } from '../../../lab/console/all.ts';
 import { completions, namesOf } from '../../../lab/console/completions.ts';
 import { readLine, type LineRead } from '../../../lab/console/console.ts';
 import { verbIn, type LineVerb } from '../../../lab/console/line-verb.ts';
 import { suggestionFor } from '../../../lab/console/suggested-line.ts';
 import { t } from '../../../language/translate.ts';
+import { plainKind } from '../../../projections/explanations/actions/key-kinds.ts';
 import { leaderOf } from '../../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Action } from '../../actions/table/action.ts';
@@ -81,7 +82,12 @@ function manualRow({ page, place, title, text, context }: ManualSection): Palett
 }
 
 /** Builds the row for the typed line. If the line is equivalent to an action, the row shows that action's entity and impact. */
-function lineRow(line: string, read: LineRead, actions: readonly Action[]): PaletteRow {
+function lineRow(
+  world: World,
+  line: string,
+  read: LineRead,
+  actions: readonly Action[],
+): PaletteRow {
   const plain: PaletteRow = {
     id: 'line',
     icon: 'console',
@@ -92,7 +98,10 @@ function lineRow(line: string, read: LineRead, actions: readonly Action[]): Pale
   };
   // Do not match a line with braces to an action, because only the cluster can evaluate its expression.
   if (!read.ok || line.includes('{')) return plain;
-  const printed = read.action.type === 'command' ? printCommand(read.action.command) : line.trim();
+  const printed =
+    read.action.type === 'command'
+      ? printCommandFor(read.action.command, (key) => plainKind(world, key))
+      : line.trim();
   const same = actions.find(
     (action) => action.unavailable === undefined && linesOfAction(action).join('\n') === printed,
   );
@@ -101,7 +110,7 @@ function lineRow(line: string, read: LineRead, actions: readonly Action[]): Pale
 
 function correctionRows({ world, text }: PaletteQuery, read: LineRead | null): PaletteRow[] {
   const suggestion = world && read && suggestionFor(world, read);
-  if (!suggestion?.line) return [];
+  if (!suggestion) return [];
   const { line, reason } = suggestion;
   const title = line.slice(0, QUERY_MAX);
   const effect = { type: 'line', line, typed: text } as const;
@@ -169,7 +178,7 @@ function matchesFor(query: PaletteQuery): Matches {
   const hasVerb = world !== null && verbIn(text.slice(0, cursor).replace(/\S*$/, '')) !== null;
   const actions = likeliestFirst(query);
   const read = world && readLine(text, namesOf(world));
-  const typedRow = read && lineRow(text, read, actions);
+  const typedRow = world && read && lineRow(world, text, read, actions);
   const ban = world && whyForbidden(world, { line: text });
   const line = typedRow && ban !== null ? { ...typedRow, note: ban } : typedRow;
   const libraryToSearch = isPlainlyLine(text, world) ? null : library;

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
 
-async function openForm() {
-  const page = await openPage('?seed=1&storage=memory');
+async function openForm(query = '') {
+  const page = await openPage(`?seed=1&storage=memory${query}`);
   await page.run('wait 1s', 'join c2');
   await page.newCommands();
   await page.press('w');
@@ -22,7 +22,7 @@ async function openForm() {
 }
 
 test('the form sends its fields, keeps them, and counts the value up', async () => {
-  const { page, type, choose, send } = await openForm();
+  const { page, type, choose, send } = await openForm('&client.raw-keys=true');
 
   await type('key', 'a\\x00');
   expect(await send()).toBe("put 'a\\x00' 50");

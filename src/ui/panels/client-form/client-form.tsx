@@ -4,6 +4,7 @@ import { useEffect, useRef, type FormEvent } from 'react';
 import { create } from 'zustand';
 import { clientPrefix } from '../../../lab/commands/clients.ts';
 import { t } from '../../../language/translate.ts';
+import { plainKind } from '../../../projections/explanations/actions/key-kinds.ts';
 import { isInTransaction } from '../../../projections/explanations/actions/obstacles.ts';
 import { valueIn } from '../../../projections/topics/clients/other-key-space.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -104,10 +105,16 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
       pair?.isRaw === true &&
       words['key'] === fieldText(pair.key) &&
       valueIn(source.world, 'raw', pair.key) !== null;
+    // Untranslated: it is a part of a console line.
+    const flag = meansRawKey && plainKind(source.world, pair.key) === 'txn' ? ' --raw' : '';
     // Untranslated: it is a console line.
-    return void runLine(session, clientPrefix(client) + (meansRawKey ? line : `try ${line}`), {
-      keepsSelection,
-    });
+    return void runLine(
+      session,
+      clientPrefix(client) + (meansRawKey ? line + flag : `try ${line}`),
+      {
+        keepsSelection,
+      },
+    );
   };
   const choose = (chosen: FormVerb): void => {
     // Switch to an existing key for a stale read, because the default key has no old versions yet.

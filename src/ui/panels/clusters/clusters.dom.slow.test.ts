@@ -57,6 +57,24 @@ test('New cluster explains each choice, and creates what was chosen', async () =
   expect(await page.newCommands()).toEqual(['kill s2']);
 });
 
+test('New cluster offers both kinds of keys, and Start over keeps the kind', async () => {
+  const page = await openPage('?bench&seed=1&storage=memory');
+  const write = async (): Promise<string | undefined> => {
+    await page.run('wait 3s', 'try write');
+    return (await page.newCommands()).at(-1);
+  };
+  expect(await write()).toBe('put ann 100 --txn');
+
+  await fromMenu(page, /^New cluster/);
+  expect(page.text(page.css('.dialog form'))).toMatch(/TxnKV keys .* RawKV keys /);
+  await page.click('RawKV', { role: 'radio' });
+  await page.click('Create');
+  expect(await write()).toBe('put ann 100');
+
+  await fromMenu(page, /^Start over/);
+  expect(await write()).toBe('put ann 100');
+});
+
 test('the list deletes, restores and opens the cluster of a row', async () => {
   const page = await openPage('?bench&seed=1&stores=1');
   for (const seed of [5, 6])

@@ -1,24 +1,34 @@
-// Renders the form for a new cluster, which asks for the number of stores, PD members and zones, and the seed.
+// Renders the form for a new cluster, which asks for the kind of keys, the number of stores, PD members and zones, and the seed.
 
 import { useState, type FormEvent } from 'react';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import type { World } from '../../../projections/state/world.ts';
 import { withPds, withZones, ZONED_REPLICAS } from '../../../sim/cluster-config.ts';
 import { SEED_MAX } from '../../../sim/recording.ts';
 import { PAGE_SETTINGS } from '../../../tikv/config.ts';
+import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import { freshSeed } from '../../actions/fresh-seed.ts';
 import { Button } from '../../components/button.tsx';
 import { TextField } from '../../components/fields.tsx';
-import { useSession } from '../../state/cluster/live.ts';
+import { useLiveModel, useSession } from '../../state/cluster/live.ts';
 import { reportResult } from '../../actions/report-and-save.ts';
 import { withReturnOffer } from '../../actions/return-offer.ts';
 
 const STORES = [1, 2, 3, 4, 5, 6, 7];
 const PDS = [1, 3, 5];
 const ZONES = [1, 2, 3];
+const KINDS: readonly KeySpace[] = ['txn', 'raw'];
+// Untranslated: these are the names of TiKV's two APIs.
+const KIND_NAMES = { txn: 'TxnKV', raw: 'RawKV' } as const;
+
+const addressKind = ({ dialect }: World): KeySpace | null => dialect.api;
 
 /** The form appears in a dialog, and on the page shown when a cluster is open in another tab. */
 export function NewClusterForm({ onClose }: { onClose: () => void }) {
   const session = useSession();
+  const fixedKind = useLiveModel(addressKind);
+  const [chosenKind, setKind] = useState<KeySpace>('txn');
+  const kind = fixedKind ?? chosenKind;
   const [stores, setStores] = useState(3);
   const [pds, setPds] = useState(1);
   const [zones, setZones] = useState(1);
@@ -36,7 +46,10 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
         stores,
         clients: zones,
         seed: number,
-        settings: withZones(withPds(PAGE_SETTINGS, pds), zones),
+        settings: {
+          ...withZones(withPds(PAGE_SETTINGS, pds), zones),
+          ...(chosenKind === 'raw' && { 'client.raw-keys': true }),
+        },
       });
       const words = t('{stores, plural, one {# store} other {# stores}}, seed {seed}.', {
         stores,
@@ -53,29 +66,40 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
   };
   return (
     <form onSubmit={create}>
-      <Counts
+      <Options
+        name="keys"
+        legend={t('Keys')}
+        options={fixedKind === null ? KINDS : [fixedKind]}
+        value={kind}
+        onChange={setKind}
+        text={(each) => KIND_NAMES[each]}
+      />
+      <p className="dialog-text">
+        {fixedKind === null ? kindWords() : t('The page’s address sets the kind of keys.')}
+      </p>
+      <Options
         name="stores"
         legend={t('Stores')}
-        counts={STORES}
+        options={STORES}
         value={stores}
         onChange={setStores}
       />
       <p className="dialog-text">
         {storeWords(zones > 1 ? Math.min(stores, ZONED_REPLICAS) : stores)}
       </p>
-      <Counts
+      <Options
         name="pds"
         legend={t('PD members')}
-        counts={PDS}
+        options={PDS}
         value={pds}
         onChange={setPds}
         label={(count) => t('{count, plural, one {# PD member} other {# PD members}}', { count })}
       />
-      <p className="dialog-text">{pdWords(pds)}</p>
-      <Counts
+      <p className="dialog-text">{pdWords(pds, kind)}</p>
+      <Options
         name="zones"
         legend={t('Zones')}
-        counts={ZONES}
+        options={ZONES}
         value={zones}
         onChange={setZones}
         label={(count) => t('{count, plural, one {# zone} other {# zones}}', { count })}
@@ -103,33 +127,39 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
   );
 }
 
-interface CountsProps {
+interface OptionsProps<T> {
   readonly name: string;
   readonly legend: string;
-  readonly counts: readonly number[];
-  readonly value: number;
-  readonly onChange: (count: number) => void;
-  readonly label?: (count: number) => string;
+  readonly options: readonly T[];
+  readonly value: T;
+  readonly onChange: (option: T) => void;
+  /** The visible text. The default is the option itself. */
+  readonly text?: (option: T) => string;
+  /** The name for screen readers, if the text is not enough. */
+  readonly label?: (option: T) => string;
 }
 
-const Counts = ({ name, legend, counts, value, onChange, label }: CountsProps) => (
-  <fieldset className="store-choice">
-    <legend>{legend}</legend>
-    {counts.map((count) => (
-      <label key={count} className="store-option">
-        <input
-          type="radio"
-          name={name}
-          value={count}
-          aria-label={label?.(count)}
-          checked={count === value}
-          onChange={() => onChange(count)}
-        />
-        <span>{count}</span>
-      </label>
-    ))}
-  </fieldset>
-);
+function Options<T extends number | string>(props: OptionsProps<T>) {
+  const { name, legend, options, value, onChange, text = String, label } = props;
+  return (
+    <fieldset className="store-choice">
+      <legend>{legend}</legend>
+      {options.map((option) => (
+        <label key={option} className="store-option">
+          <input
+            type="radio"
+            name={name}
+            value={option}
+            aria-label={label?.(option)}
+            checked={option === value}
+            onChange={() => onChange(option)}
+          />
+          <span>{text(option)}</span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
 
 function zoneWords(zones: number, stores: number): string {
   if (zones === 1) return t('All nodes are equally far apart.');
@@ -153,7 +183,16 @@ function storeWords(stores: number): string {
   });
 }
 
-const pdWords = (pds: number): string =>
-  pds === 1
-    ? t('With one member, no transaction can begin while it is down.')
-    : t('The members elect a leader, and {may} of them may fail.', { may: (pds - 1) / 2 });
+const kindWords = (): string =>
+  paragraph([
+    t('TxnKV keys have versions and work in transactions.'),
+    t('RawKV keys have one value each, and transactions do not see them.'),
+  ]);
+
+function pdWords(pds: number, kind: KeySpace): string {
+  if (pds > 1)
+    return t('The members elect a leader, and {may} of them may fail.', { may: (pds - 1) / 2 });
+  return kind === 'txn'
+    ? t('With one member, no write can begin while it is down.')
+    : t('With one member, no transaction can begin while it is down.');
+}

@@ -113,7 +113,7 @@ test('a link and the embed code hold the history up to the moment on the screen'
 
   const other = await openPage(link);
   expect(await other.lab.now()).toBe(3900);
-  expect(await other.newCommands()).toEqual(['put ann 1', 'kill s1', 'put bob 2']);
+  expect(await other.newCommands()).toEqual(['put ann 1 --txn', 'kill s1', 'put bob 2 --txn']);
 });
 
 test('Share saves the history in the chosen format', async () => {

@@ -5,7 +5,11 @@ import { range, scaleLinear } from 'd3';
 import { useEffect, useMemo, type KeyboardEvent, type ReactNode } from 'react';
 import { printable } from '../../../base/printable.ts';
 import { paragraph, t } from '../../../language/translate.ts';
-import { freeNames, kindOfKey } from '../../../projections/explanations/actions/key-kinds.ts';
+import {
+  freeNames,
+  kindOfKey,
+  plainKind,
+} from '../../../projections/explanations/actions/key-kinds.ts';
 import { shortKey } from '../../../projections/pictures/cluster/rows.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -59,15 +63,22 @@ const nameToWrite = (world: World): string =>
     ? freeNames(world).next().value
     : 'ann';
 
+const writesVersions = (world: World): boolean => plainKind(world, nameToWrite(world)) === 'txn';
+
 function Empty(): ReactNode {
   const name = useModel(nameToWrite);
+  const isPlain = useModel(writesVersions);
   // Untranslated: these are console lines.
-  const lines = [100, 90, 70].flatMap((value) => ['try begin', `put ${name} ${value}`, 'commit']);
+  const lines = [100, 90, 70].flatMap((value) =>
+    isPlain ? `put ${name} ${value}` : ['try begin', `put ${name} ${value}`, 'commit'],
+  );
   return (
     <EmptyPicture lines={lines} button={t('Write {name} three times', { name })}>
-      {t(
-        'No versions yet. Only transactions write them. Any other write makes a raw key, which has just one value.',
-      )}
+      {isPlain
+        ? t('No versions yet. Each write of a key adds one.')
+        : t(
+            'No versions yet. Only transactions write them. Any other write makes a raw key, which has just one value.',
+          )}
     </EmptyPicture>
   );
 }
