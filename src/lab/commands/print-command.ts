@@ -25,6 +25,10 @@ export function printCommandFor(command: Command, plainKind: PlainKind): string 
   return `${printCommand(command)} ${command.type === 'admin' ? '--space raw' : '--raw'}`;
 }
 
+/** Prints a line as a label, which nobody runs, so it leaves out the kind of key. */
+export const printLabel = (command: Command): string =>
+  printCommand(keysOfCommand(command)?.asRaw ?? command);
+
 interface NamedKeys {
   readonly space: KeySpace;
   /** Null means a range. */

@@ -13,7 +13,7 @@ import { actionAround } from '../../sim/mark.ts';
 import { mainCommandsOf, type Recording, type TimedCommand } from '../../sim/recording.ts';
 import type { Cut } from '../../sim/replay.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { printCommand } from '../commands/print-command.ts';
+import { printLabel } from '../commands/print-command.ts';
 import { HISTORIES_MAX } from '../recording/limits.ts';
 import { readRecording, refuse, type Read } from '../recording/recording-format.ts';
 import type { Refused } from '../verbs/refusals.ts';
@@ -263,7 +263,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
     if (!drafted.ok) return drafted;
     const done = await this.#enter(drafted.draft, (live, rows) => {
       const { number, name, from, line, ...rest } = live;
-      const undone = clipped(commands.map((each) => printCommand(each)).join('; '), LINE_MAX);
+      const undone = clipped(commands.map(printLabel).join('; '), LINE_MAX);
       const inheritedFields = {
         ...nameField(name ?? ''),
         ...(from !== undefined && { from }),
@@ -353,7 +353,7 @@ export class Histories<D extends HistoryDraft = HistoryDraft> {
 const LINE_MAX = 60;
 
 /** Formats a command as a console line, truncated to fit in a list. */
-export const shortLine = (command: Command): string => clipped(printCommand(command), LINE_MAX);
+export const shortLine = (command: Command): string => clipped(printLabel(command), LINE_MAX);
 
 const withText = <T>(done: Read<T>, words: (value: T) => string): Read<{ readonly text: string }> =>
   done.ok ? { ok: true, text: words(done) } : done;

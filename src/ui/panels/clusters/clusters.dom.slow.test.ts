@@ -1,6 +1,7 @@
 // Tests creating, opening, deleting, restoring and reloading clusters in the page.
 // @ci
 import { expect, test } from 'vitest';
+import { heldKeys } from '../../../projections/topics/transactions/key-lookup.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
 
@@ -59,20 +60,20 @@ test('New cluster explains each choice, and creates what was chosen', async () =
 
 test('New cluster offers both kinds of keys, and Start over keeps the kind', async () => {
   const page = await openPage('?bench&seed=1&storage=memory');
-  const write = async (): Promise<string | undefined> => {
-    await page.run('wait 3s', 'try write');
-    return (await page.newCommands()).at(-1);
+  const kindsWritten = async (): Promise<string[]> => {
+    await page.run('wait 3s', 'try write', 'wait 1s');
+    return [...heldKeys(await page.lab.state()).values()].map(({ space }) => space);
   };
-  expect(await write()).toBe('put ann 100 --txn');
+  expect(await kindsWritten()).toEqual(['txn']);
 
   await fromMenu(page, /^New cluster/);
   expect(page.text(page.css('.dialog form'))).toMatch(/TxnKV keys .* RawKV keys /);
   await page.click('RawKV', { role: 'radio' });
   await page.click('Create');
-  expect(await write()).toBe('put ann 100');
+  expect(await kindsWritten()).toEqual(['raw']);
 
   await fromMenu(page, /^Start over/);
-  expect(await write()).toBe('put ann 100');
+  expect(await kindsWritten()).toEqual(['raw']);
 });
 
 test('the list deletes, restores and opens the cluster of a row', async () => {

@@ -4,6 +4,7 @@ import { Fragment, useMemo, useState } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import { SUGGESTED_KEYS } from '../../../base/people.ts';
 import type { Challenge } from '../../../scenes/scene-format.ts';
+import { plainKind } from '../../../projections/explanations/actions/key-kinds.ts';
 import { recentWrites } from '../../../projections/topics/raft/writes.ts';
 import { violationHeading } from '../../../projections/topics/rules/violation-words.ts';
 import { hasLostEntries } from '../../../projections/state/recovery.ts';
@@ -16,7 +17,13 @@ import { Phrased } from '../../components/phrased.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { isCustomScene } from '../../state/library/custom-scenes.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { useLive, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
+import {
+  useLive,
+  useModel,
+  useSession,
+  useSessionState,
+  type Live,
+} from '../../state/cluster/live.ts';
 import { act } from '../../actions/tools.ts';
 import { t } from '../../../language/translate.ts';
 import { toolActions } from '../../actions/table/tool-actions.ts';
@@ -132,9 +139,21 @@ function Tools({ allow }: { allow: readonly string[] }) {
 
 const isKeyed = (verb: string): boolean => verb === 'put' || verb === 'get';
 
+type KeyRequest = Extract<ClientRequest, { type: 'put' | 'get' }>;
+
+/** Sends a request for the kind of key that the same line would mean. */
+function send({ session, source }: Live, client: NodeId, plain: KeyRequest): void {
+  const space = plainKind(source.world, plain.key);
+  void act(session, {
+    type: 'request',
+    client,
+    request: { ...plain, ...(space === 'txn' && { space }) },
+  });
+}
+
 /** Renders key and value inputs for custom challenges, which may need any key. Built-in ones use the suggested keys. */
 function KeyTools({ allow }: { allow: readonly string[] }) {
-  const session = useSession();
+  const live = useLive();
   const clients = useModel(requestsOf);
   const [name, setName] = useState(clients[0]?.last ?? 'ann');
   const [value, setValue] = useState('1');
@@ -167,7 +186,7 @@ function KeyTools({ allow }: { allow: readonly string[] }) {
               key={`${client} ${request.type}`}
               icon={request.type === 'put' ? 'send' : 'eye'}
               disabled={key === ''}
-              onClick={() => void act(session, { type: 'request', client, request })}
+              onClick={() => send(live, client, request)}
             >
               {alone ? '' : `${client}: `}
               {request.type === 'put' ? t('Write (context: verb)') : t('Read (context: verb)')}
@@ -179,16 +198,14 @@ function KeyTools({ allow }: { allow: readonly string[] }) {
 }
 
 function ClientTools({ allow }: { allow: readonly string[] }) {
-  const session = useSession();
+  const live = useLive();
   const clients = useModel(requestsOf);
   return clients.map(({ client, alone, write, reads }) => {
     const prefix = alone ? '' : `${client}: `;
-    const send = (request: ClientRequest) =>
-      void act(session, { type: 'request', client, request });
     return (
       <Fragment key={client}>
         {allow.includes('put') && (
-          <Button icon="send" onClick={() => send(write)}>
+          <Button icon="send" onClick={() => send(live, client, write)}>
             {prefix}
             {alone
               ? t('Write {key}', { key: write.key })
@@ -201,7 +218,7 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
               key={key}
               icon="eye"
               disabled={reads.length === 0}
-              onClick={() => send({ type: 'get', key })}
+              onClick={() => send(live, client, { type: 'get', key })}
             >
               {prefix}
               {t('Read {key}', { key })}

@@ -117,7 +117,7 @@ test('a client’s cache is compared with the true map, and its tools use the ch
   await clickInView(page, 'joe 3');
   await clickInView(page, 'Read it');
   await letFinish(page);
-  expect(await page.newCommands()).toEqual(['c2: get joe --txn']);
+  expect(await page.newCommands()).toEqual(['c2: get joe']);
   expect(page.texts('.routes-unknown, .routes-state')).toEqual([
     'not known yet',
     'up to date',
