@@ -88,25 +88,45 @@ test('a failed script gets a hint about editions if one may be the cause, and an
   vi.spyOn(performance, 'now').mockReturnValue(later);
   writeFileSync(file('stops.loom'), 'history --x\n');
   expect(await runCli('run', file('stops.loom'))).toBe(1);
-  expect(err).toMatch(/^Line 1, [^]*name that version’s edition/);
+  expect(err).toMatch(/^Line 1, [^]*make its first line: edition 1/);
   writeFileSync(file('empty.loom'), '# Later.\nstores 1\n');
   expect(await runCli('run', file('empty.loom'))).toBe(0);
   expect(err).toContain('This script has no commands');
 });
 
-test('--in-order makes a script’s lines wait, and is refused for a recording', async () => {
-  writeFileSync(file('first.loom'), 'put a 1\nkill leader\nget a\n');
-  expect(await runCli('run', file('first.loom'))).toBe(1);
-  expect(err).toContain('--in-order');
-  expect(await runCli('run', file('first.loom'), '--in-order', '--save', file('first.json'))).toBe(
-    0,
-  );
+test('a script’s lines wait, unless a flag or an early edition says otherwise', async () => {
+  const script = file('first.loom');
+  writeFileSync(script, 'put a 1\nkill leader\nget a\n');
+  expect(await runCli('run', script, '--save', file('first.json'))).toBe(0);
   expect(out).toContain('operation 2: c1 read a = 1.');
+  expect(await runCli('run', script, '--manual-time')).toBe(1);
+  expect(await runCli('run', script, '--edition', '6')).toBe(1);
+  expect(await runCli('run', script, '--edition', '6', '--in-order', '--api', 'raw')).toBe(0);
+  expect(await runCli('run', script, '--edition', '6', '--api', 'txn')).toBe(2);
   expect(await runCli('run', file('first.json'), '--in-order')).toBe(2);
 });
 
+test('a script that ends without an answer fails at that line', async () => {
+  writeFileSync(file('blocked.loom'), 'clients 2\nbegin pessimistic\nlock a\nc2: put a 1\n');
+  expect(await runCli('run', file('blocked.loom'), '--quiet')).toBe(1);
+  expect(err).toMatch(/^Line 4: The script ended before this line got its answer/);
+});
+
+test('the history has plain operations on transactional keys, and says which it skipped', async () => {
+  writeFileSync(file('h.loom'), 'put a 1\nput b 1\nbegin\nput b 2\ncommit\nget a\nget b\n');
+  expect(await runCli('run', file('h.loom'), '--quiet', '--history', file('h.json'))).toBe(0);
+  expect(out).toMatch(/history 2 operations: linearizable\n {2}skipped 2 operations .*\(b\)/);
+  expect(JSON.parse(readFileSync(file('h.json'), 'utf8')).entries).toMatchObject([
+    { operation: 'put', key: 'a', space: 'txn' },
+    { operation: 'get', key: 'a', value: '1', space: 'txn' },
+  ]);
+});
+
 test('a run is exported for Mermaid, Perfetto and Playwright, and as a lesson', async () => {
-  writeFileSync(file('e.loom'), 'seed 7\nwait 3s\nput a 1\nwait 100ms\nkill s3\nwait 2s\n');
+  writeFileSync(
+    file('e.loom'),
+    'manual-time\nseed 7\nwait 3s\nput a 1\nwait 100ms\nkill s3\nwait 2s\n',
+  );
   const files = [
     '--mermaid',
     file('e.mmd'),
@@ -167,7 +187,7 @@ test('shrink preserves a condition or a violation, and reports when there is nei
 });
 
 test('a script runs, and its saved recording and trace match the run', async () => {
-  writeFileSync(file('a.loom'), SCRIPT);
+  writeFileSync(file('a.loom'), `manual-time\n${SCRIPT}`);
   expect(
     await runCli('run', file('a.loom'), '--trace', file('a.jsonl'), '--save', file('a.json')),
   ).toBe(0);
@@ -231,10 +251,14 @@ test('a different seed or setting changes the run’s hash', async () => {
 });
 
 test.each([
-  ['put ann\n', 1, 'Line 1, at 0.000: Missing value: put KEY VALUE\nput ann\n       ^'],
-  ['wait 1s\nkil s1\n', 1, 'Line 2, at 1.000: `kil` is not a command. Did you mean `kill`?'],
-  ['kill s1\nkill s1\n', 1, 'Line 2, at 0.000: S1 is already down'],
-  ["wait until {store('s1').status == 'down'} within 2s\n", 1, 'Line 1, at 2.000: '],
+  [
+    'put ann\n',
+    1,
+    'Line 1, at 1.440: Missing value: put KEY VALUE [--raw|--txn]\nput ann\n       ^',
+  ],
+  ['wait 1s\nkil s1\n', 1, 'Line 2, at 2.440: `kil` is not a command. Did you mean `kill`?'],
+  ['kill s1\nkill s1\n', 1, 'Line 2, at 2.820: S1 is already down'],
+  ["wait until {store('s1').status == 'down'} within 2s\n", 1, 'Line 1, at 3.440: '],
   ['stores 9\n', 2, 'A cluster starts with 1 to 7 stores, not 9.'],
   ['stores\n', 2, 'Line 1: stores needs a whole number'],
   ['set no.such 4\n', 2, 'There is no setting no.such.'],
@@ -409,7 +433,7 @@ script:
 });
 
 test('odds writes its table, its chart and a run with the opposite outcome', async () => {
-  writeFileSync(file('odds.loom'), 'seed 7\nwait 2500ms\n');
+  writeFileSync(file('odds.loom'), 'manual-time\nseed 7\nwait 2500ms\n');
   const oddsArgs = ['odds', file('odds.loom'), '--outcome', "leader('r1') == 's3'"];
   const files = ['csv', 'svg', 'save'].flatMap((kind) => [`--${kind}`, file(`odds.${kind}`)]);
   expect(await runCli(...oddsArgs, '--runs', '10', ...files)).toBe(0);

@@ -92,7 +92,8 @@ function loadProblem(world: World, load: Load): string | null {
   if (twin === undefined) return null;
   return paragraph([
     twinWords(twin.key, space),
-    t('Use a load with other keys, such as load uniform, or load names without a flag.'),
-    bothKindsRemedy(),
+    space === 'raw'
+      ? t('Use `load names`, or run this load in a cluster with raw keys (RawKV, or api raw).')
+      : t('Use a later round, as in `load names --round 2`.'),
   ]);
 }

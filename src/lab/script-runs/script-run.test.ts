@@ -62,6 +62,7 @@ test.each([
 test.each([
   `${BLOCKED} &`,
   'manual-time; put a 1',
+  'load uniform 50/s; wait 200ms',
   'edition 6; in-order; begin; put a 1; commit --step',
 ])('`%s` may end without an answer', async (lines) => {
   const { unanswered, value } = await run(lines);

@@ -8,6 +8,7 @@ import { clientStatus } from '../../projections/topics/clients/client-status.ts'
 import { openOperations } from '../../projections/topics/cluster/selectors.ts';
 import { txnOf } from '../../projections/topics/transactions/transaction.ts';
 import { txnName } from '../../projections/topics/transactions/txn-words.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import { inLine } from '../recording/script.ts';
 
 export class AwaitedRequests {
@@ -15,9 +16,9 @@ export class AwaitedRequests {
   readonly #lines = new Map<number, number>();
   #known = new Set<number>();
 
-  /** Call this after each line. A line that ends in `&` is not awaited. */
+  /** Call this after each line. A line that ends in `&` is not awaited, and neither are a load's requests. */
   note(world: World, line: number, isAwaited: boolean): void {
-    const open = new Set(openOperations(world).map(({ op }) => op));
+    const open = new Set(openOperations(world).flatMap(({ op }) => (isLoadOp(op) ? [] : op)));
     for (const op of this.#lines.keys()) if (!open.has(op)) this.#lines.delete(op);
     for (const op of open) if (isAwaited && !this.#known.has(op)) this.#lines.set(op, line);
     this.#known = open;
