@@ -4,12 +4,15 @@
 import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
+import { statedMeanings } from '../scenes/scene-dialect.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 
 /** Returns eight hexadecimal digits. */
-export function revisionOf({ seed, cluster, start, steer, script, challenge }: Scene): string {
+export function revisionOf(scene: Scene): string {
+  const { seed, cluster, start, steer, script, challenge } = scene;
   const { goals, never, allow, rules, budget } = must(challenge, 'a challenge');
   const decisive = {
+    ...statedMeanings(scene),
     seed,
     cluster,
     start,

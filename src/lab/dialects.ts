@@ -27,6 +27,12 @@ export const MEANINGS = {
   current: { dialect: LIBRARY_DIALECT, waits: true, needsAnswers: true },
 } as const satisfies Record<string, Meanings>;
 
+/** A lesson's format decides its meanings. Its edition decides only the engine's rules. */
+export const LESSON_FORMATS = {
+  'loom/1': MEANINGS.early,
+  'loom/2': MEANINGS.current,
+} as const satisfies Record<string, Meanings>;
+
 const LAST_EARLY_EDITION = 6;
 
 /** The meanings of a script, program or page address. Whatever names no edition has the newest. */

@@ -5,8 +5,10 @@ import type { Cut } from '../sim/replay.ts';
 import { LabCore, type LabOptions } from './core/lab-core.ts';
 import * as labParts from './core/deferred-parts.ts';
 import { linkToNow, linkToPast } from './core/create-link.ts';
+import { beginSettle } from './core/settle.ts';
 import type { LinkMade } from './recording/moment-link.ts';
 import { runLine, runSetupLine } from './run-line.ts';
+import type { LineWait, LineWaitAnswer } from './script-runs/line-wait.ts';
 import type { RunAnswer } from './verbs/answers.ts';
 
 export type { LabOptions, LinkProgress } from './core/lab-core.ts';
@@ -24,6 +26,12 @@ export class ClusterLab extends LabCore {
   /** Runs one line of a scene's `setup`. `isOpening` marks it as a new cluster's initial data, which Undo keeps. */
   runSetup(line: string, isOpening: boolean): Promise<RunAnswer> {
     return runSetupLine(this, line, isOpening);
+  }
+
+  /** Waits before or after one of a scene's lines, as a script does. */
+  async awaitLine(wait: LineWait): Promise<LineWaitAnswer> {
+    const polled = (await import('./script-runs/line-wait.ts')).beginLineWait(this, wait);
+    return this.waits.finish(() => beginSettle(this, polled, polled.answer));
   }
 
   /** Returns a URL fragment that opens the current moment. */

@@ -3,12 +3,20 @@
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { Page } from 'playwright';
-import { isLink } from '../lab/recording/is-link.ts';
 
-/** The default engine version for `exact` (reproducible) demos. Older demo scripts rely on it, so it must never change. */
-const DEFAULT_EDITION = 4;
+export interface ClusterOptions {
+  /** The engine version. Defaults to the newest, or to a lesson's own. */
+  readonly edition?: number | undefined;
+  /** The kind of key that every plain line means. By default, a line acts on a key as the kind that it is. */
+  readonly api?: 'raw' | 'txn' | undefined;
+}
 
-export function demoUrlOf(loom: string, query: string, exact: boolean, edition?: number): URL {
+export function demoUrlOf(
+  loom: string,
+  query: string,
+  exact: boolean,
+  options: ClusterOptions = {},
+): URL {
   const [, search = '', hash = ''] = /^([^#]*)(.*)$/s.exec(query) ?? [];
   const address = new URL(hash, loom);
   const { searchParams } = address;
@@ -26,20 +34,20 @@ export function demoUrlOf(loom: string, query: string, exact: boolean, edition?:
     throw new Error('A playground follows the wall clock, so its demo cannot be exact.');
   if (searchParams.has('embed'))
     throw new Error('A demo cannot control an embed. Leave out `embed` to open the full page.');
-  const named = new URLSearchParams(search).get('edition');
-  if (edition !== undefined && named !== null && named !== String(edition))
-    throw new Error(
-      `The query names edition ${named}, and the option names ${edition}. Keep only one.`,
-    );
-  if (edition !== undefined) searchParams.set('edition', String(edition));
-  else if (exact && !searchParams.has('edition') && opensCluster(address))
-    searchParams.set('edition', String(DEFAULT_EDITION));
+  for (const name of ['edition', 'api'] as const) {
+    const option = options[name];
+    if (option === undefined) continue;
+    const named = new URLSearchParams(search).get(name);
+    if (named !== null && named !== String(option))
+      throw new Error(
+        `The query names ${name} ${named}, and the option names ${option}. Keep only one.`,
+      );
+    searchParams.set(name, String(option));
+  }
+  if (searchParams.has('api') && searchParams.has('scene'))
+    throw new Error('A lesson chooses its own kind of keys. Write `api` in its file.');
   return address;
 }
-
-/** Checks whether the URL opens a new cluster or a shared run, rather than a lesson, which sets its own engine version. */
-const opensCluster = ({ searchParams, hash }: URL): boolean =>
-  !searchParams.has('scene') && (hash === '' || isLink(hash));
 
 /** If `scene` names a file that the server lacks, serves it from `folder` or the working directory, and updates the URL. */
 export async function serveCustomLesson(page: Page, address: URL, folder: string): Promise<void> {

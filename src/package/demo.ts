@@ -7,7 +7,7 @@ import type { RemoteSceneStatus } from '../browser/protocol/remote.ts';
 import type { RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
 import { DEMO_VIEWS, isLarge, type DemoView } from '../projections/pictures/views/names.ts';
 import type { Mode } from '../sim/mark.ts';
-import { demoUrlOf, serveCustomLesson } from './demo-address.ts';
+import { type ClusterOptions, demoUrlOf, serveCustomLesson } from './demo-address.ts';
 import { DemoCursor, isHiddenButton } from './cursor.ts';
 import './page.ts';
 import { SENTENCE, DemoStage } from './stage.ts';
@@ -20,11 +20,9 @@ const QUESTION_SECONDS = 3;
 /** The minimum time that a video pauses on each new headline. */
 const HEADLINE_SECONDS = 1.5;
 
-export interface OpenOptions {
+export interface OpenOptions extends ClusterOptions {
   /** If true, only the script advances virtual time, so every recording shows the same run. */
   readonly exact?: boolean;
-  /** The engine version. Defaults to 4 for an exact demo of a cluster, and otherwise to the newest. */
-  readonly edition?: number;
   /**
    * By default, captions appear in a bar below the picture. With `headline`, they replace Loom's own text. With false,
    * they appear only as subtitles.
@@ -86,10 +84,10 @@ export class Demo {
    */
   async open(
     query = '',
-    { exact = false, edition, captions = true }: OpenOptions = {},
+    { exact = false, edition, api, captions = true }: OpenOptions = {},
   ): Promise<void> {
     const { folder = '.', fills = false } = this.#setup;
-    const address = demoUrlOf(this.#address, query, exact, edition);
+    const address = demoUrlOf(this.#address, query, exact, { edition, api });
     const params = address.searchParams;
     await serveCustomLesson(this.page, address, folder);
     if (this.#opened !== null) await this.#endCaption();
@@ -109,7 +107,8 @@ export class Demo {
         await this.view('auto');
     }
     if (exact) await this.#stage.remote('begin');
-    if (exact || params.has('edition')) throwIf(await this.#stage.remote('refusal'));
+    if (exact || params.has('edition') || params.has('api'))
+      throwIf(await this.#stage.remote('refusal'));
     await this.#write('');
     await this.#take.begin(this.#stage);
   }

@@ -18,7 +18,6 @@ import { anyCase, slug, text, words } from '../scenes/field-schemas.ts';
 import { SCENE_LENGTH_MAX } from '../scenes/scene-yaml.ts';
 import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
 import { MODES } from '../sim/mark.ts';
-import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { listOrders, serialForm } from '../schedules/notation/orders.ts';
 import { printSchedule } from '../schedules/notation/print-schedule.ts';
 import { readSchedule } from '../schedules/notation/read-schedule.ts';
@@ -72,6 +71,9 @@ const hazard = v.pipe(
 
 const hints = listOf(words(300), 5);
 
+/** The edition of a puzzle that names none. Never change it, or stored puzzles would be judged differently. */
+const DEFAULT_EDITION = 6;
+
 export const PuzzleSchema = v.strictObject({
   format: v.literal(PUZZLE_FORMAT),
   id: slug,
@@ -80,7 +82,7 @@ export const PuzzleSchema = v.strictObject({
   roles: listOf(words(40), TRANSACTIONS_MAX),
   schedule: text(TEXT_MAX),
   mode,
-  edition: v.optional(v.number(), NEWEST_EDITION),
+  edition: v.optional(v.number(), DEFAULT_EDITION),
   break: v.optional(hazard, 'wrong'),
   harm: v.nullish(words(HARM_MAX), null),
   avoid: listOf(hazard, 12),

@@ -3,8 +3,12 @@
 // but not by its `wrong` attempts or by doing nothing.
 
 import { must } from '../base/assert.ts';
+import { unansweredReason } from '../lab/script-runs/unanswered.ts';
 import { problemWords, type FieldPath } from '../lab/syntax/field-path.ts';
-import { t } from '../language/translate.ts';
+import { paragraph, t } from '../language/translate.ts';
+import type { World } from '../projections/state/world.ts';
+import { clientStatus } from '../projections/topics/clients/client-status.ts';
+import { openOperations } from '../projections/topics/cluster/selectors.ts';
 import { guessingProblems } from './guessing.ts';
 import { unmetGoals, attemptFailureWords } from './attempt.ts';
 import { playScene, type PlayedScene } from './play-scene.ts';
@@ -12,7 +16,7 @@ import type { Referee } from './referee.ts';
 import type { Scene } from './scene-format.ts';
 import { typosOf } from './scene-typos.ts';
 import { warningsOf, type SceneFinding } from './scene-warnings.ts';
-import { failureWords, type StepFailed } from './scene-run.ts';
+import { type SceneRun, failureWords, type StepFailed } from './scene-run.ts';
 import { checkTries } from './check-tries.ts';
 import { checkSchedules } from './check-schedules.ts';
 import { sceneText } from './scene-words.ts';
@@ -34,7 +38,7 @@ export async function checkScene(scene: Scene, played?: PlayedScene): Promise<Sc
 /** Runs the checks that need a cluster. */
 export async function checkPlay(
   scene: Scene,
-  { steps, lab }: PlayedScene,
+  { steps, lab, run }: PlayedScene,
 ): Promise<SceneFinding[]> {
   if (steps.some((step) => !step.ok)) return failuresOf(scene, steps);
   const questions = scene.script.filter(({ ask }) => ask !== null).length;
@@ -48,6 +52,7 @@ export async function checkPlay(
       path: problem.path,
     })),
     ...warningsOf(scene, lab.world),
+    ...unanswered(run, lab.world),
     ...(await checkVariants(scene)),
     ...(await checkTries(scene)),
     ...(await checkSchedules(scene)),
@@ -64,6 +69,21 @@ export function failureFinding(
   );
   const step = failed.id === null ? [] : ['script', script.findIndex(({ id }) => id === failed.id)];
   return { ok: false, says: failureWords(failed), path: [...step, ...field] };
+}
+
+/** Advises the author of requests that are still blocked when the scene ends. A held commit was asked for. */
+function unanswered({ scene, leftOpen }: SceneRun, world: World): SceneFinding[] {
+  return openOperations(world).flatMap((operation): SceneFinding[] => {
+    const line = leftOpen.get(operation.op);
+    if (line === undefined || clientStatus(world, operation.client).type === 'held') return [];
+    const reason = paragraph([
+      t('The lesson ends before this line gets its answer.'),
+      unansweredReason(world, operation),
+      t('If that is what you want, give its step an `until`.'),
+    ]);
+    const failed = { ...line, ok: false, at: 0, reason, values: [] } as const;
+    return [{ ...failureFinding(scene, failed), ok: true, isAdvice: true }];
+  });
 }
 
 /** The maximum number of failures to report, because finding each one requires another replay of the scene. */
@@ -185,16 +205,20 @@ export const attemptWith = async (
 
 /** Like `attemptWith`, but takes a scene that was already played, so that the caller can keep the recording. */
 export async function attemptIn(
-  { lab, referee }: PlayedScene,
+  { lab, referee, run }: PlayedScene,
   scene: Scene,
   lines: readonly string[],
 ): Promise<{ readonly solved: boolean; readonly says: string }> {
   const judge = must(referee, 'a referee');
   for (const line of lines) {
-    const answer = await lab.run(line);
+    const issued = lab.conductor.commands.length;
+    const answer = await run.lines.run(line);
     // Stop once the challenge is solved, which with a different seed may happen before the last line.
     if (judge.attempt.solvedAt !== null) break;
-    if (!answer.ok)
+    // A student can act again while a request goes unanswered, so only a `wait` that runs out ends the attempt.
+    const isUnanswered =
+      !answer.ok && answer.kind === 'timed-out' && lab.conductor.commands.length > issued;
+    if (!answer.ok && !isUnanswered)
       return {
         solved: false,
         says: t('`{line}` is refused: {reason}', { line, reason: answer.reason }),

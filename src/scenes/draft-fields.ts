@@ -64,7 +64,7 @@ function placeholderFor(path: FieldPath, id: string): unknown {
 
 /** Matches the fields that do not affect how the cluster behaves while the script plays. */
 const DISPLAY_ONLY =
-  /^(?:format|id|title|minutes|picture|show|challenge|say|highlight|expect|ask|action|try)$/;
+  /^(?:id|title|minutes|picture|show|challenge|say|highlight|expect|ask|action|try)$/;
 
 /** The right names for fields that beginners often guess, where the two are too different for typo detection. */
 const COMMON_GUESSES = new Map(

@@ -63,7 +63,7 @@ const DRAFTS: readonly (readonly Slip[])[] = [
     ['answer: yes', 'answer: yse', /Line 26,.*yes, no/],
   ],
   [
-    ['format: loom/1', '# My lesson', /format: loom\/1/],
+    ['format: loom/1', '# My lesson', /format: loom\/2/],
     ['stores: 5', 'nodes: 5', /Line 6,.*`stores`/],
     ['script:', 'steps:', /Line 8,.*`script`/],
     ['{ $term', '{ term', /Line 12,.*starts with \$/],

@@ -2,6 +2,7 @@
 // exactly like the teacher's.
 
 import { t } from '../language/translate.ts';
+import { statedMeanings } from './scene-dialect.ts';
 import {
   UNEXPLAINED_SAY,
   WITHHELD,
@@ -18,6 +19,7 @@ export function forStudents(scene: Scene, answers: 'shown' | 'hidden'): Scene {
   const { challenge, script } = scene;
   return {
     ...scene,
+    ...statedMeanings(scene),
     script: answers === 'shown' ? script : script.map(withoutAnswer),
     challenge: challenge && { ...challenge, because: [], solution: NO_SOLUTION, wrong: [] },
   };
@@ -53,7 +55,7 @@ export function withoutExplanations(scene: Scene): Scene {
     if (step.ask === null || hidden.ask === null) return step;
     return { ...hidden, ask: { ...hidden.ask, answer: step.ask.answer }, say: UNEXPLAINED_SAY };
   });
-  return { ...scene, script };
+  return { ...scene, ...statedMeanings(scene), script };
 }
 
 export const hidesAnswers = ({ script }: Scene): boolean =>

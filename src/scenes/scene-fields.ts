@@ -6,7 +6,8 @@ import { series } from '../projections/state/format.ts';
 import { resolveView, PICTURES, FIGURE_NAMES } from '../projections/pictures/views/names.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import {
-  DEFAULT_SCENE_EDITION,
+  DEFAULT_SCENE_EDITIONS,
+  SCENE_FORMAT,
   type AskSource,
   type ChallengeSource,
   type GoalSource,
@@ -29,15 +30,20 @@ import { HIGHLIGHTS } from './scene-refs.ts';
 type FieldDescriptions<T> = Readonly<Record<keyof T, () => string>>;
 
 const scene: FieldDescriptions<SceneSource> = {
-  format: () => '`loom/1`',
+  format: () => `\`${SCENE_FORMAT}\``,
   id: () => t('a short name of lowercase letters, digits and hyphens'),
   title: () => t('the question that a student can answer afterward'),
   minutes: () => t('how long it takes if you read everything'),
   edition: () =>
     t(
       'the edition of the engine, which keeps the run the same in later releases. The newest is {newest}, and the default is {usual}',
-      { newest: NEWEST_EDITION, usual: DEFAULT_SCENE_EDITION },
+      { newest: NEWEST_EDITION, usual: DEFAULT_SCENE_EDITIONS[SCENE_FORMAT] },
     ),
+  api: () =>
+    t(
+      '`raw` or `txn`: the kind of key that every plain line means. Leave it out, and a line acts on a key as the kind that it is',
+    ),
+  manualTime: () => t('`true`: no line waits, so only `until` and `wait` move time'),
   seed: () => t('any whole number. The same seed gives the same history'),
   cluster: () => t('how many stores and clients, and their settings'),
   start: () =>
@@ -79,9 +85,10 @@ const step: FieldDescriptions<StepSource> = {
   ask: () => t('a question, asked before the step is played'),
   action: () => t('the step waits until the student does this'),
   setup: () => t('console lines that prepare this step unseen. They may wait'),
-  do: () => t('console lines, such as `put ann 43`. Only `until` moves time'),
+  do: () =>
+    t('console lines, such as `put ann 43`. Without `until`, each takes effect before the next'),
   until: () => t('time runs until this condition holds, or for a duration such as `500ms`'),
-  within: () => t('the scene fails if `until` takes longer. `30s` if you leave it out'),
+  within: () => t('the scene fails if `until` or a line takes longer. `30s` if you leave it out'),
   bind: () => t("values to remember, such as `'{ $term: \"region(''r1'').term\" }'`"),
   expect: () => t('conditions that must hold now. They keep your sentence true'),
   highlight: () =>

@@ -1,12 +1,12 @@
-// The format loom/1 for scenes. A scene describes a lesson or challenge as data. Each step says what to do, what to
+// The file format for scenes. A scene describes a lesson or challenge as data. Each step says what to do, what to
 // wait for, what must then be true, and what to tell the student. Authors need not search for a lucky seed: they fix
 // timeouts, latencies and held messages with commands, which are recorded like any others. A scene contains no code, so
 // it is safe to open one from a stranger.
 //
-//   format: loom/1
+//   format: loom/2
 //   id: elect
 //   title: Three stores elect a leader
-//   edition: 6
+//   edition: 7
 //   seed: 7
 //   cluster: { stores: 3 }
 //   steer: [{ electionTimeout: { s1: 1200ms, s2: 1600ms, s3: 2s } }]
@@ -45,13 +45,23 @@
 //       say: S3 did ask first. But S2 did not vote for it, because S3 does not have joe.
 //   challenge: { task: …, goals: […], allow: […], solution: […] }
 
+import { LESSON_FORMATS } from '../lab/dialects.ts';
 import type { Mode } from '../sim/mark.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { LocalizedText } from '../language/authored.ts';
 import type { FigureName, Picture } from '../projections/pictures/views/names.ts';
+import type { KeySpace } from '../tikv/raftstore/key-space.ts';
 
-export const SCENE_FORMAT = 'loom/1';
+export type SceneFormat = keyof typeof LESSON_FORMATS;
+
+export const SCENE_FORMATS = Object.keys(LESSON_FORMATS) as readonly SceneFormat[];
+
+/** The format of new scenes. */
+export const SCENE_FORMAT: SceneFormat = 'loom/2';
+
+/** The format of the built-in scenes, and of whatever else needs raw sample keys that convert. */
+export const FIRST_SCENE_FORMAT: SceneFormat = 'loom/1';
 
 /** Replaces a question's `answer` in a student's copy. The step is still played, but no option is marked as right. */
 export const WITHHELD = 'null';
@@ -78,13 +88,17 @@ export type Steer =
 
 /** A scene as its author writes it. */
 export interface SceneSource {
-  readonly format: typeof SCENE_FORMAT;
+  readonly format: SceneFormat;
   readonly id: string;
   readonly title: LocalizedText;
   /** How long the scene takes for a student who reads everything. */
   readonly minutes?: number;
   /** The edition (engine version) that the scene was written for. Use `editionOf` to apply the default. */
   readonly edition?: number;
+  /** The kind of key that every plain line means. By default, a line acts on a key as the kind that it is. */
+  readonly api?: KeySpace;
+  /** Whether lines do not wait, so that only `until` and `wait` move time. Use `linesWait` to apply the default. */
+  readonly manualTime?: boolean;
   readonly seed: number;
   readonly cluster: {
     readonly stores: number;
@@ -101,7 +115,7 @@ export interface SceneSource {
   /** With `empty`, the first step begins at time zero. By default, it begins once the first Region has its replicas. */
   readonly start?: 'empty';
   readonly steer?: readonly Steer[];
-  /** Hidden console lines that populate the cluster before the first step. They may wait, and `put` writes a sample key. */
+  /** Hidden console lines that populate the cluster before the first step. They may wait. */
   readonly setup?: readonly string[];
   /** The view to show. Defaults to the cluster's only Region, or to the whole cluster once it has several. */
   readonly picture?: Picture;
@@ -315,7 +329,7 @@ type Complete<T, Nullable extends keyof T, Optional extends keyof T = never> = R
 export interface Scene extends Complete<
   Omit<SceneSource, 'cluster' | 'script' | 'challenge'>,
   'minutes' | 'picture' | 'start',
-  'show' | 'setup' | 'edition'
+  'show' | 'setup' | 'edition' | 'api' | 'manualTime'
 > {
   readonly cluster: Required<SceneSource['cluster']>;
   readonly script: readonly SceneStep[];
@@ -368,16 +382,24 @@ export interface Challenge extends Complete<
 
 /** Declares a built-in scene without validating it. It uses the newest engine, as tests replay it on every change. */
 export const defineScene = (scene: Omit<SceneSource, 'format' | 'edition'>): SceneSource => ({
-  format: SCENE_FORMAT,
+  format: FIRST_SCENE_FORMAT,
   ...scene,
   edition: NEWEST_EDITION,
 });
 
-/** The engine version for scenes that do not specify one. Never change it, or stored scenes would play differently. */
-export const DEFAULT_SCENE_EDITION = 5;
+/** The engine version for scenes that do not specify one. Never change one, or stored scenes would play differently. */
+export const DEFAULT_SCENE_EDITIONS: Readonly<Record<SceneFormat, number>> = {
+  'loom/1': 5,
+  'loom/2': 7,
+};
 
 /** Returns the engine version that the scene is pinned to, so that engine fixes cannot invalidate its texts and answers. */
-export const editionOf = ({ edition }: Scene): number => edition ?? DEFAULT_SCENE_EDITION;
+export const editionOf = ({ format, edition }: Scene): number =>
+  edition ?? DEFAULT_SCENE_EDITIONS[format];
+
+/** Whether each of the scene's lines takes effect before the next, except in a step with `until`. */
+export const linesWait = ({ format, manualTime }: Scene): boolean =>
+  LESSON_FORMATS[format].waits && manualTime !== true;
 
 /** Returns the number of commands that the scene itself issues. In a challenge, all later commands are the student's. */
 export const commandsOfScript = ({ steer, script }: Scene): number =>

@@ -1,6 +1,7 @@
 // Parses and validates a scene (a lesson or challenge). Errors say where the problem is and how to fix it.
 
 import * as v from 'valibot';
+import { APIS } from '../lab/dialects.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
 import { integer } from '../lab/commands/atoms.ts';
@@ -32,7 +33,7 @@ import {
 import { figureProblem } from './validate-figures.ts';
 import { answerExpression, answerProblem } from './scene-answer.ts';
 import { namesRead, orderBindings } from './scene-bindings.ts';
-import { SCENE_FORMAT, SCHEDULE_SHOWS, type Scene } from './scene-format.ts';
+import { SCENE_FORMAT, SCENE_FORMATS, SCHEDULE_SHOWS, type Scene } from './scene-format.ts';
 import { semanticProblem } from './validate-scene.ts';
 
 export type SceneRead =
@@ -42,7 +43,7 @@ export type SceneRead =
 /** Validates `data`, and returns either the scene or the first problem found. It does not throw on invalid data. */
 export function readScene(data: unknown): SceneRead {
   const format = fieldOf(data, 'format');
-  if (format !== SCENE_FORMAT) {
+  if (!SCENE_FORMATS.some((each) => each === format)) {
     const known = Object.keys(SceneSchema.entries);
     const path = format === undefined ? [] : ['format'];
     const missing = { path, message: formatProblem(format) };
@@ -78,10 +79,10 @@ function formatProblem(format: unknown): string {
     });
   const text = typeof format === 'string' ? format : '';
   const version = Number(/^loom\/(\d{1,6})$/.exec(text)?.[1] ?? Number.NaN);
-  if (version > 1)
+  if (version > SCENE_FORMATS.length)
     return t(
       'This scene has format {given}, and this version of Loom reads only {format}. Open it with a newer version.',
-      { given: text, format: SCENE_FORMAT },
+      { given: text, format: series(SCENE_FORMATS) },
     );
   if (text.startsWith('loom-experiment/'))
     return t(
@@ -377,11 +378,13 @@ const edition = v.pipe(
 );
 
 export const SceneSchema = v.strictObject({
-  format: v.literal(SCENE_FORMAT),
+  format: v.picklist(SCENE_FORMATS),
   id: slug,
   title: words(80),
   minutes: v.nullish(integer(1, 120), null),
   edition: v.exactOptional(edition),
+  api: v.exactOptional(oneOf(APIS)),
+  manualTime: v.exactOptional(v.boolean(() => t('must be true or false'))),
   seed: integer(0, SEED_MAX),
   cluster: v.strictObject(
     {

@@ -5,17 +5,21 @@
 import { bytesOf } from '../base/bytes.ts';
 import { must } from '../base/assert.ts';
 import type { Value } from '../base/expression.ts';
+import { durationOf } from '../lab/syntax/read-duration.ts';
+import type { RunAnswer } from '../lab/verbs/answers.ts';
 import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import { t, paragraph } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
 import {
+  linesWait,
   WITHHELD,
   type SceneQuestion,
   type AlternativeRun,
   type Scene,
   type SceneStep,
 } from './scene-format.ts';
+import { SceneLines, type LineOptions } from './scene-lines.ts';
 import { steerLines } from './steer-lines.ts';
 import { plainText, type StepTexts } from './scene-words.ts';
 import {
@@ -76,8 +80,14 @@ function readyCondition({ cluster }: Scene): string {
 
 const OPENS_WITHIN = '10s';
 
+/** One of a scene's console lines. `id` is its step's, or null for the scene's own setup. */
+export type PlacedLine = Pick<StepFailed, 'id' | 'place' | 'text'>;
+
 export class SceneRun {
   readonly scene: Scene;
+  readonly lines: SceneLines;
+  /** The operations that a line waited for, but that were blocked or held when the scene went on. */
+  readonly leftOpen = new Map<number, PlacedLine>();
   readonly #lab: SceneLab;
   readonly #bound: Record<string, Value> = {};
   #next = 0;
@@ -85,6 +95,12 @@ export class SceneRun {
   constructor(scene: Scene, lab: SceneLab) {
     this.scene = scene;
     this.#lab = lab;
+    this.lines = new SceneLines(lab, linesWait(scene));
+  }
+
+  /** The values of the variables bound so far. */
+  get bound(): Readonly<Record<string, Value>> {
+    return this.#bound;
   }
 
   /** How many steps have succeeded. */
@@ -100,6 +116,7 @@ export class SceneRun {
     if (this.scene.start === null) {
       const problem = await waitFor(this.#lab, readyCondition(this.scene), OPENS_WITHIN);
       if (problem !== null) return this.#failed(null, { ...problem, place: 'opening' });
+      await this.lines.ready();
     }
     for (const [i, steer] of this.scene.steer.entries()) {
       for (const line of steerLines(steer)) {
@@ -113,10 +130,21 @@ export class SceneRun {
   /** Runs hidden setup lines. `id` is the id of their step, or null for the scene's own setup. */
   async #setUp(id: string | null, lines: readonly string[] = []): Promise<StepFailed | null> {
     for (const [i, line] of lines.entries()) {
-      const answer = await this.#lab.runSetup(line, id === null);
-      if (!answer.ok) return this.#failed(id, lineProblem(`setup[${i}]`, line, answer));
+      const place = `setup[${i}]`;
+      const setup = id === null ? 'opening' : 'step';
+      const answer = await this.#runLine({ id, place, text: line }, { setup });
+      if (!answer.ok) return this.#failed(id, lineProblem(place, line, answer));
     }
     return null;
+  }
+
+  #runLine(line: PlacedLine, options: LineOptions): Promise<RunAnswer> {
+    return this.lines.run(line.text, {
+      ...options,
+      onOpen: (ops) => {
+        for (const op of ops) this.leftOpen.set(op, line);
+      },
+    });
   }
 
   /** Plays the next step. Call it only after `begin`, and only while steps remain. */
@@ -186,9 +214,12 @@ export class SceneRun {
 
   async #runLines(step: SceneStep): Promise<string[] | StepFailed> {
     const lines: string[] = [];
+    const within = must(durationOf(step.within), 'a duration');
+    const isRacing = step.until !== null;
     for (const [i, line] of step.do.entries()) {
-      const answer = await this.#lab.run(line);
-      if (!answer.ok) return this.#failed(step.id, lineProblem(`do[${i}]`, line, answer));
+      const place = `do[${i}]`;
+      const answer = await this.#runLine({ id: step.id, place, text: line }, { isRacing, within });
+      if (!answer.ok) return this.#failed(step.id, lineProblem(place, line, answer));
       if (answer.kind === 'command') lines.push(answer.line);
     }
     return lines;

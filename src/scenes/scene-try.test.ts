@@ -53,8 +53,8 @@ test('a move from the checkpoint gives the journal of a run from the start', asy
   ] as const) {
     const moves = [{ name: '$wait', value }];
     const { lab, tried } = await player.play(moves);
-    const { lab: fromStart } = await playScene(scene, { steps: 1 });
-    await playMoves(fromStart, tryOf(scene, 1), moves, {});
+    const { lab: fromStart, run } = await playScene(scene, { steps: 1 });
+    await playMoves(fromStart, tryOf(scene, 1), moves, run);
     expect(tried.hash).toBe(fromStart.hash());
     expect(lab.world).toEqual(fromStart.world);
     expect(lab.evaluate("leader('r1')")).toMatchObject({ value: leader });

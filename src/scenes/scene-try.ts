@@ -7,6 +7,7 @@ import type { Value } from '../base/expression.ts';
 import type { FigureRun } from '../projections/pictures/figures/kit/run.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { HandleValue, Scene, StepTry } from './scene-format.ts';
+import type { SceneRun } from './scene-run.ts';
 import type { SceneLab } from './step-parts.ts';
 import { boundNames, plainText } from './scene-words.ts';
 
@@ -38,13 +39,15 @@ export function withMove(
   });
 }
 
-/** Runs the console lines for these moves, starting at the fork point. Returns why a line was rejected, or null. */
+/** Runs the console lines for these moves on a fork of `run`. Returns why a line was rejected, or null. */
 export async function playMoves(
   lab: SceneLab,
   tried: StepTry,
   moves: readonly HandleMove[],
-  bound: Readonly<Record<string, Value>>,
+  run: SceneRun,
 ): Promise<string | null> {
+  const { bound } = run;
+  const lines = run.lines.on(lab);
   const values: Record<string, Value> = { ...bound };
   const set = async (name: string, value: Value): Promise<void> => {
     values[name] = value;
@@ -64,7 +67,7 @@ export async function playMoves(
         if (!found.ok) return found.reason;
         await set(name, found.value);
       }
-      const answer = await lab.run(plainText(line, values));
+      const answer = await lines.run(plainText(line, values));
       // A wait that times out is not an error: the student's move prevented the event from happening.
       if (!answer.ok && answer.kind !== 'timed-out') return answer.reason;
     }

@@ -2,10 +2,11 @@
 
 import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
-import { isPlain } from '../tikv/client/request.ts';
+import { spaceOfRequest } from '../tikv/client/request.ts';
 import { operation } from '../projections/topics/cluster/selectors.ts';
 import { shown } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
+import { hasChoices } from './scene-dialect.ts';
 import type { Scene } from './scene-format.ts';
 
 /** One result that `loom check` reports for a scene. */
@@ -21,7 +22,7 @@ export interface SceneFinding {
 /** Returns the warnings for a scene that ended in `world`. Anything that may be intentional still passes the check. */
 export const warningsOf = (scene: Scene, world: World): SceneFinding[] => [
   ...waitsOnBegin(scene, world).map((says) => ({ ok: true, says })),
-  ...rawReads(world).map((says) => ({ ok: false, says })),
+  ...(hasChoices(scene) ? [] : rawReads(world)).map((says) => ({ ok: false, says })),
 ];
 
 /** Warns about steps that wait for a `begin`. It ends at once, so the author probably used the wrong number. */
@@ -38,13 +39,13 @@ function waitsOnBegin({ script }: Scene, world: World): string[] {
     );
 }
 
-/** Warns about raw requests for a transactional key. Outside a transaction, `get` reads a separate raw key. */
+/** Warns about raw requests for a transactional key. In `loom/1`, a plain `get` reads a separate raw key. */
 function rawReads(world: World): string[] {
   const versions = Object.values(world.transactions.versions).flat();
   return Object.values(world.clients)
     .flatMap((client) => [...client.open, ...client.ended])
     .flatMap(({ client, request }) => {
-      if (!isPlain(request) || !('key' in request)) return [];
+      if (spaceOfRequest(request) !== 'raw' || !('key' in request)) return [];
       const { key } = request;
       // Skip sample keys, which really were raw until the `try` console command made them transactional.
       if (world.samples.converted.includes(key)) return [];

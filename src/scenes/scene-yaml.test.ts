@@ -122,7 +122,7 @@ test.each([
   ['within: 5s', 'within: 61m', 'script[0] (leads).within', 'at most 60m'],
   ["leader('r1') == 's1'", '99999999m', 'script[0] (leads).until', 'at most 60m'],
   ['seed: 7', 'seed: -7', 'seed', 'from 0 to 4294967295'],
-  ['loom/1', 'loom/2', 'format', 'Open it with a newer version'],
+  ['loom/1', 'loom/3', 'format', 'Open it with a newer version'],
   ['format: loom/1', 'form: loom/1', 'form', 'Did you mean `format`?'],
   ['title: A write', 'title: [', 'Line ', 'valid YAML'],
   ['title: A write', 'title: *other', 'Line 3, column 8', 'Write the value out'],

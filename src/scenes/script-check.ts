@@ -76,7 +76,7 @@ export class ScriptChecker {
     if (!WAITS.includes(action.type)) return t('This line does not change the cluster. Remove it.');
     if (!mayWait)
       return t(
-        'In a scene, only `until` moves time. Write until: 500ms, or until: with an expression.',
+        'A step’s lines cannot move time. Write until: 500ms, or until: with an expression.',
       );
     return action.type === 'until' ? this.expression(action.expression) : null;
   }

@@ -2,6 +2,7 @@
 
 import type { Value } from '../base/expression.ts';
 import type { Evaluation, PartValue } from '../lab/conditions/evaluation.ts';
+import type { LineWait, LineWaitAnswer } from '../lab/script-runs/line-wait.ts';
 import { atCharacter } from '../lab/syntax/field-path.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import type { RunAnswer, UnmetKind, UntilAnswer } from '../lab/verbs/answers.ts';
@@ -13,6 +14,7 @@ export interface SceneLab {
   run(line: string): MaybePromise<RunAnswer>;
   runSetup(line: string, isOpening: boolean): MaybePromise<RunAnswer>;
   until(expression: string, options: { readonly within: string }): MaybePromise<UntilAnswer>;
+  awaitLine(wait: LineWait): MaybePromise<LineWaitAnswer>;
   /** Advances virtual time by `micros`. */
   pass(micros: Micros): MaybePromise<void>;
   evaluate(expression: string): MaybePromise<Evaluation>;

@@ -27,12 +27,16 @@ export async function startTry(
 ): Promise<TryPlayer> {
   const before: JournalRecord[] = [];
   const disks = memoryHosts();
-  const { lab: atFork, steps } = await playScene(scene, {
+  const {
+    lab: atFork,
+    steps,
+    run: lesson,
+  } = await playScene(scene, {
     steps: forkOf(scene, step),
     hosts: disks,
     onRecord: (_, record) => void (keeps(record) && before.push(record)),
   });
-  const bound = steps.map(mustBeDone).at(-1)?.bound ?? {};
+  for (const each of steps) mustBeDone(each);
   const tried = tryOf(scene, step);
   const fork = await forkPoint(atFork, disks);
   return {
@@ -42,7 +46,7 @@ export async function startTry(
       const lab = await fork((batch) => {
         for (const record of batch) if (keeps(record)) records.push(record);
       });
-      const refused = await playMoves(lab, tried, moves, bound);
+      const refused = await playMoves(lab, tried, moves, lesson);
       const run = { world: lab.world, records, now: lab.conductor.now };
       const found = tried.goal && lab.evaluate(tried.goal.when);
       const meetsGoal = refused === null && found?.ok === true && Boolean(found.value);

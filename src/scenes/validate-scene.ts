@@ -4,7 +4,15 @@ import { CLIENTS_MAX, withPds } from '../sim/cluster-config.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import { nodesOfCluster } from '../sim/simulation.ts';
 import { clusterProblem } from '../lab/recording/recording-format.ts';
-import type { ReasonSource, SceneQuestion, Scene, SceneStep, StepTry } from './scene-format.ts';
+import { hasChoices } from './scene-dialect.ts';
+import {
+  SCENE_FORMAT,
+  type ReasonSource,
+  type SceneQuestion,
+  type Scene,
+  type SceneStep,
+  type StepTry,
+} from './scene-format.ts';
 import { refereeFunctions } from './referee.ts';
 import { ruleLinkProblem } from './rule-link.ts';
 import { namesRead } from './scene-bindings.ts';
@@ -31,11 +39,24 @@ const at = (path: FieldPath, message: string | null): Problem =>
 /** Returns the scene's first problem, or null if it can be played. */
 export function semanticProblem(scene: Scene): Problem {
   return (
+    formatProblem(scene) ??
     sceneClusterProblem(scene) ??
     pictureProblem(scene) ??
     steerProblem(scene) ??
     setupProblem(scene) ??
     scriptProblem(scene)
+  );
+}
+
+function formatProblem(scene: Scene): Problem {
+  const field = (['api', 'manualTime'] as const).find((name) => scene[name] !== undefined);
+  if (field === undefined || hasChoices(scene)) return null;
+  return at(
+    [field],
+    t(
+      'In {old}, plain lines always mean raw keys and never wait. Remove this field, or write format: {format}',
+      { old: scene.format, format: SCENE_FORMAT },
+    ),
   );
 }
 

@@ -4,6 +4,7 @@
 
 import { MEANINGS } from '../../lab/dialects.ts';
 import { t } from '../../language/translate.ts';
+import { dialectOfScene } from '../../scenes/scene-dialect.ts';
 import { editionOf, type Scene } from '../../scenes/scene-format.ts';
 import { clusterOf } from '../../scenes/scene-run.ts';
 import type { SceneLab } from '../../scenes/step-parts.ts';
@@ -32,8 +33,8 @@ export function newSceneSession(
   close: () => void,
   addressEdition?: number,
 ) {
-  const reach = async (expression: string, within: string | number) => {
-    const answer = call.reach(expression, { within });
+  /** Moves time, at the scene's pace, until the pending wait has its answer. */
+  const played = async <Answer>(answer: Promise<Answer>): Promise<Answer> => {
     if (scene.pace === 'fast') {
       await call.hurry();
       return answer;
@@ -50,12 +51,19 @@ export function newSceneSession(
       session.onlyToGoal(false);
     }
   };
+  const reach = (expression: string, within: string | number) =>
+    played(call.reach(expression, { within }));
   const lab: SceneLab = {
     run: call.run,
     runSetup: call.runSetup,
     until: (expression, { within }) => reach(expression, within),
     // Lets time pass by waiting for a condition that never holds.
     pass: async (micros) => void (await reach('false', micros / 1000)),
+    async awaitLine(wait) {
+      // Ask first without any time to wait, so that a line that need not wait does not start the clock.
+      const now = await call.awaitLine({ ...wait, within: 0 });
+      return now.end !== 'timed-out' || wait.within === 0 ? now : played(call.awaitLine(wait));
+    },
     evaluate: call.evaluate,
     bind: call.bind,
     now: call.now,
@@ -84,13 +92,13 @@ export function newSceneSession(
       const edition = (target.challenge === null ? addressEdition : undefined) ?? editionOf(target);
       // Pin the engine version, or the thread would upgrade the cluster to the latest one before its first step.
       await call.chooseEdition(String(edition));
-      await call.chooseDialect(MEANINGS.early.dialect);
+      await call.chooseDialect(dialectOfScene(target));
       return call.import(emptyRecordingOf(target, edition), 'beginning');
     },
-    /** Replaces the current cluster with the final state of a run that was recorded elsewhere. */
-    async show(run: Recording): Promise<Done> {
+    /** Replaces the current cluster with the final state of a run that was recorded elsewhere, for `target` if any. */
+    async show(run: Recording, target?: Scene): Promise<Done> {
       await session.stand();
-      await call.chooseDialect(MEANINGS.early.dialect);
+      await call.chooseDialect(target ? dialectOfScene(target) : MEANINGS.early.dialect);
       return call.import(run, 'end');
     },
     /** Prevents alternative histories from branching off before the current time. */

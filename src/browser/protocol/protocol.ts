@@ -1,6 +1,7 @@
 // Defines the calls, replies and notifications between the page and the simulation thread. Order is preserved, so when a
 // reply arrives, the page already has all earlier journal records.
 
+import type { LineWait, LineWaitAnswer } from '../../lab/script-runs/line-wait.ts';
 import type { Mark } from '../../sim/mark.ts';
 import type { NodePlace } from './browser-lab.ts';
 import type { Value } from '../../base/expression.ts';
@@ -143,7 +144,9 @@ export interface ConductorCalls
   'program.move'(): ProgramProgress;
   /** Like `until`, but frames advance time, so the user sees what happens along the way. Only one can be pending. */
   reach: PageLab['until'];
-  /** Fast-forwards to the condition that `reach` is waiting for. */
+  /** Like `reach`, for the wait before or after one of a lesson's lines. */
+  awaitLine(wait: LineWait): LineWaitAnswer;
+  /** Fast-forwards to the condition that `reach` or `awaitLine` is waiting for. */
   hurry(): void;
   evaluate(expression: string): Evaluation;
   /** Makes a value available to expressions under this name. */
@@ -184,6 +187,7 @@ export function crashFallbacks(reason: string) {
     heard: undefined,
     until: unmet,
     reach: unmet,
+    awaitLine: { end: 'canceled', why: null, open: [], start: null } as const,
     run: refusedLine,
     runSetup: refusedLine,
     give: refused,

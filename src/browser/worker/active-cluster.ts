@@ -3,7 +3,7 @@
 import type { ClusterEntry, ParkedPosition } from '../storage/cluster-list.ts';
 import type { LiveCluster } from './live-cluster.ts';
 import type { Playback } from './playback.ts';
-import type { WatchedCondition } from './watched-condition.ts';
+import { WatchedCondition, type WatchedGoal } from './watched-condition.ts';
 import type { Readers } from './readers.ts';
 
 export interface ActiveCluster extends Pick<
@@ -49,4 +49,13 @@ export function replaceLive(running: ActiveCluster, live: LiveCluster): void {
 export function parkedAt({ lab }: ActiveCluster, generation: number): ParkedPosition {
   const { commands, position } = lab.conductor;
   return { generation, commands: [...commands], stand: position, hash: lab.hash() };
+}
+
+/** Lets animation frames advance time until the goal is reached, in place of any earlier goal. */
+export function watch<Answer>(running: ActiveCluster, goal: WatchedGoal<Answer>): Promise<Answer> {
+  goLive(running);
+  running.shown?.end();
+  const condition = new WatchedCondition(running.lab, goal);
+  running.shown = condition.settle() ? null : condition;
+  return condition.answer;
 }

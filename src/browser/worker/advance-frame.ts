@@ -2,18 +2,18 @@
 // possible at maximum speed. The engine never runs past the displayed time or an invariant violation.
 // (determinism.md#shown-instant, #single-steps)
 
-import type { Goal } from '../../lab/conditions/goal.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { FrameStep } from '../protocol/pace.ts';
 import type { ActiveCluster } from './active-cluster.ts';
+import type { WatchedGoal } from './watched-condition.ts';
 
 export interface FrameContext extends Readonly<
   Pick<ActiveCluster, 'playback' | 'underWay' | 'judging'>
 > {
   readonly conductor: Conductor;
   /** The condition that time is advancing toward, if any. Time stops when it is met or times out. */
-  readonly goal: Goal | null;
+  readonly goal: WatchedGoal | null;
 }
 
 /** How a frame's step ended: normally (`went`), at the end of a playback or wait (`there`), or at an invariant violation. */
@@ -25,14 +25,31 @@ export async function pumpStep(context: FrameContext, { by, idleBy }: FrameStep)
   const start = conductor.now;
   const end = await advance(context, start + by);
   if (end !== 'went') return end === 'there';
-  const limit = goal?.limit ?? Infinity;
-  const idleEnd = Math.min(start + idleBy, (playback?.nextAt() ?? Infinity) - 1, limit);
+  const idleEnd = Math.min(start + idleBy, (playback?.nextAt() ?? Infinity) - 1);
   const violationsBefore = judging.violations.length;
   const isBusy = () =>
     underWay.isBusyAt(conductor.now) || judging.violations.length > violationsBefore;
-  if (idleEnd > conductor.now && !isBusy())
-    await conductor.advance(idleEnd, () => goal?.check() === true || isBusy());
-  return goal?.isOverAt(conductor.now) ?? false;
+  if (idleEnd <= conductor.now || isBusy()) return false;
+  if (goal !== null) return advanceToGoal(conductor, goal, idleEnd, isBusy);
+  await conductor.advance(idleEnd, isBusy);
+  return false;
+}
+
+/** Returns true if the wait has ended. */
+async function advanceToGoal(
+  conductor: Conductor,
+  goal: WatchedGoal,
+  to: Micros,
+  mustStop: () => boolean,
+): Promise<boolean> {
+  for (;;) {
+    const isStopped = await conductor.advance(
+      Math.min(to, goal.limit),
+      () => goal.check() || mustStop(),
+    );
+    if (goal.isOverAt(conductor.now)) return true;
+    if (isStopped || conductor.now >= to) return false;
+  }
 }
 
 /** At maximum speed, the wall-clock time that one frame may use, and the first amount of virtual time to try. */
@@ -63,8 +80,7 @@ async function advance(context: FrameContext, to: Micros): Promise<End> {
   const violationsBefore = judging.violations.length;
   const isViolated = () => judging.violations.length > violationsBefore;
   if (goal !== null) {
-    await conductor.advance(Math.min(to, goal.limit), () => goal.check() || isViolated());
-    if (goal.isOverAt(conductor.now)) return 'there';
+    if (await advanceToGoal(conductor, goal, to, isViolated)) return 'there';
     return isViolated() ? 'promise-broken' : 'went';
   }
   if (playback === null) {

@@ -40,14 +40,14 @@ import {
   type PumpAnswer,
 } from '../protocol/protocol.ts';
 import { pumpMax, pumpStep } from './advance-frame.ts';
-import { WatchedCondition } from './watched-condition.ts';
+import type { LineWait, LineWaitAnswer } from '../../lab/script-runs/line-wait.ts';
 import type * as laterCode from './lazy-code.ts';
 import { serve, type RpcHandlers, type Port } from '../protocol/rpc.ts';
 import type { Done, IssueResult } from '../protocol/session-types.ts';
 import { isQuotaExceeded, reasonOf } from '../protocol/open-database.ts';
 import { tryOnce } from '../protocol/downloads.ts';
 import type { Command } from '../../sim/command.ts';
-import { type ActiveCluster, setAdvancing, goLive } from './active-cluster.ts';
+import { type ActiveCluster, setAdvancing, goLive, watch } from './active-cluster.ts';
 import type { Allowance } from '../../lab/commands/allowance.ts';
 import { advisingWithin } from '../../projections/topics/wording/advice.ts';
 
@@ -160,7 +160,8 @@ class ConductorService {
   prepare(call: string, args: readonly unknown[]): Promise<void> | null {
     if (call === 'export') return null;
     const name = call === 'program.start' ? (args[1] as ProgramCall).type : call;
-    const isLazy = ['run', 'inside', 'histories.actAt'].includes(name) || !(call in this.calls);
+    const isLazy =
+      ['run', 'awaitLine', 'inside', 'histories.actAt'].includes(name) || !(call in this.calls);
     if (isLazy && this.#lazyCode === null) return this.#loadRest();
     const { running, deferred } = this.#cluster;
     const isDeferred = needsDeferredCode(call, args) || running?.judging.needsJudges === true;
@@ -293,6 +294,7 @@ class ConductorService {
       until: (expression, options) =>
         this.#withLab(({ lab }) => lab.until(expression, options), noCluster().until),
       reach: (expression, options) => this.#reach(expression, options),
+      awaitLine: (wait) => this.#awaitLine(wait),
       hurry: () => this.#hurry(),
       evaluate: (text) => this.#cluster.running?.lab.evaluate(text) ?? noCluster().evaluate,
       bind: (name, value) => this.#cluster.running?.lab.bind(name, value),
@@ -472,11 +474,15 @@ class ConductorService {
     const goal = lab.goal(expression, within);
     if (typeof goal === 'string')
       return { met: false, kind: 'bad-expression', at: lab.now(), why: goal };
-    goLive(running);
-    running.shown?.end();
-    const condition = new WatchedCondition(lab, goal);
-    running.shown = condition.settle() ? null : condition;
-    return condition.answer;
+    return watch(running, goal);
+  }
+
+  async #awaitLine(wait: LineWait): Promise<LineWaitAnswer> {
+    await this.#lastTask;
+    const { running } = this.#cluster;
+    if (running === null) return noCluster().awaitLine;
+    const { beginLineWait, PolledGoal } = must(this.#lazyCode, 'the console');
+    return watch(running, new PolledGoal(running.lab.conductor, beginLineWait(running.lab, wait)));
   }
 
   /** Fast-forwards to the condition that `reach` is waiting for. */

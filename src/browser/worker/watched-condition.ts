@@ -3,29 +3,33 @@
 
 import type { Goal } from '../../lab/conditions/goal.ts';
 import type { LabCore } from '../../lab/core/lab-core.ts';
-import type { UntilAnswer } from '../../lab/verbs/answers.ts';
 import { t } from '../../language/translate.ts';
 
-export class WatchedCondition {
-  readonly goal: Goal;
-  readonly answer: Promise<UntilAnswer>;
-  readonly #lab: LabCore;
-  #resolve!: (answer: UntilAnswer) => void;
+export interface WatchedGoal<Answer = unknown> extends Pick<Goal, 'check' | 'isOverAt' | 'end'> {
+  /** Time must stop here, for `isOverAt`. If the wait goes on, that call moves the limit. */
+  readonly limit: Goal['limit'];
+  answer(at: number): Answer;
+}
 
-  constructor(lab: LabCore, goal: Goal) {
+export class WatchedCondition<Answer = unknown> {
+  readonly goal: WatchedGoal<Answer>;
+  readonly answer: Promise<Answer>;
+  readonly #lab: LabCore;
+  #resolve!: () => void;
+
+  constructor(lab: LabCore, goal: WatchedGoal<Answer>) {
     this.#lab = lab;
     this.goal = goal;
     goal.check();
     this.answer = new Promise((resolve) => {
-      this.#resolve = resolve;
+      this.#resolve = () => resolve(goal.answer(lab.now()));
     });
   }
 
   /** Resolves the wait and returns true if the condition is met or the wait is over. Call this whenever time advances. */
   settle(): boolean {
-    const at = this.#lab.now();
     if (!this.goal.isOverAt(this.#lab.conductor.now)) return false;
-    this.#resolve(this.goal.answer(at));
+    this.#resolve();
     return true;
   }
 

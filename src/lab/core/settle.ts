@@ -11,9 +11,9 @@ import { answered, type StartedCall } from './waits.ts';
  * At the default latency, workers sync at this interval anyway, so polling adds no round trips. Changing it would change
  * the journal hashes of existing scripts.
  */
-const POLL_INTERVAL: Micros = 20_000;
+export const POLL_INTERVAL: Micros = 20_000;
 
-type SettleEnd = 'done' | 'timed-out' | 'canceled';
+export type SettleEnd = 'done' | 'timed-out' | 'canceled';
 
 interface SettleOptions {
   readonly within?: Micros;

@@ -5,11 +5,13 @@ import { paragraph, t } from '../../language/translate.ts';
 import { unsettledWords } from '../../projections/explanations/narrator/unsettled.ts';
 import { duration } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
-import { isSettled } from '../../projections/topics/clients/client-status.ts';
+import { clientStatus, isSettled } from '../../projections/topics/clients/client-status.ts';
 import { openOperations } from '../../projections/topics/cluster/selectors.ts';
 import type { Command } from '../../sim/command.ts';
+import { isPlain } from '../../tikv/client/request.ts';
+import type { Micros } from '../../tikv/ids.ts';
 import { WITHIN } from '../conditions/goal.ts';
-import { readLine } from '../console/console.ts';
+import { readLine, type LineRead } from '../console/console.ts';
 import type { LabCore } from '../core/lab-core.ts';
 import { ClusterEffect } from './cluster-effect.ts';
 
@@ -23,7 +25,55 @@ const CLIENT_COMMANDS: readonly Command['type'][] = [
   'outside',
 ];
 
-const openOps = (world: World): number[] => openOperations(world).map(({ op }) => op);
+export const openOps = (world: World): number[] => openOperations(world).map(({ op }) => op);
+
+/** The moment just before a line runs. */
+export interface LineStart {
+  readonly at: Micros;
+  /** How many commands had been issued. */
+  readonly commands: number;
+  /** Whether the line ends in `&`. */
+  readonly isBackground: boolean;
+}
+
+/** Returns null if the line has no effect to wait for. */
+export function lineStart(lab: LabCore, line: string): LineStart | null {
+  const read = readLine(line, lab.names(), lab.edition);
+  if (!read.ok || !['command', 'try', 'undo'].includes(read.action.type)) return null;
+  const { now, commands } = lab.conductor;
+  return { at: now, commands: commands.length, isBackground: read.background === true };
+}
+
+/** Returns the condition that the line which has just run has taken effect. */
+export function effectWait(
+  { world, conductor }: LabCore,
+  start: LineStart,
+  background: ReadonlySet<number>,
+): () => boolean {
+  const commands = conductor.commands.slice(start.commands).map(({ command }) => command);
+  const effect = new ClusterEffect(world, commands, start.at);
+  const isForClients = commands.every(({ type }) => CLIENT_COMMANDS.includes(type));
+  return () => (isForClients || effect.isOver()) && isSettled(world, background);
+}
+
+/**
+ * Returns the condition that a line may begin. A script goes on when a request is blocked by a lock. A transaction's next
+ * statement then queues behind that request, but nothing queues behind a plain one, so the client's next line must wait
+ * or it would overtake it.
+ */
+export function clientWait(
+  world: World,
+  read: LineRead,
+  isAwaited: (op: number) => boolean,
+): () => boolean {
+  const command = read.ok && read.action.type === 'command' ? read.action.command : null;
+  if (command?.type !== 'request' || clientStatus(world, command.client).type !== 'blocked')
+    return () => true;
+  return () =>
+    !openOperations(world).some(
+      ({ op, client, request }) => client === command.client && isPlain(request) && isAwaited(op),
+    );
+}
 
 export class InOrder {
   readonly #waitFor: WaitFor;
@@ -43,31 +93,21 @@ export class InOrder {
   /** Call this before a line runs. The function that it returns waits for the effect, and gives a warning on timeout. */
   follow(lab: LabCore, line: string): () => Promise<string | null> {
     const { world, conductor } = lab;
-    const read = readLine(line, lab.names(), lab.edition);
-    const since = conductor.now;
-    const count = conductor.commands.length;
+    const start = lineStart(lab, line);
     const earlier = new Set(openOps(world));
     return async () => {
       // Forget the background operations after a history switch, because operation numbers differ between histories.
       if (lab.conductor !== conductor) this.#background.clear();
-      if (!read.ok || !['command', 'try', 'undo'].includes(read.action.type)) return null;
-      if (read.background) {
+      if (start === null) return null;
+      if (start.isBackground) {
         for (const op of openOps(world)) if (!earlier.has(op)) this.#background.add(op);
         return null;
       }
-      const commands = conductor.commands.slice(count).map(({ command }) => command);
-      return this.#awaitEffect(world, commands, new ClusterEffect(world, commands, since));
+      return this.#awaitEffect(world, effectWait(lab, start, this.#background));
     };
   }
 
-  async #awaitEffect(
-    world: World,
-    commands: readonly Command[],
-    effect: ClusterEffect,
-  ): Promise<string | null> {
-    const isForClients = commands.every(({ type }) => CLIENT_COMMANDS.includes(type));
-    const isDone = (): boolean =>
-      (isForClients || effect.isOver()) && isSettled(world, this.#background);
+  async #awaitEffect(world: World, isDone: () => boolean): Promise<string | null> {
     if (await this.#waitFor(isDone)) return null;
     for (const op of openOps(world)) this.#background.add(op);
     return paragraph([

@@ -1,14 +1,12 @@
 // Runs a script's console lines on a simulated cluster, in virtual time.
 
-import { isPlain } from '../../tikv/client/request.ts';
-import type { Micros, NodeId } from '../../tikv/ids.ts';
-import { clientStatus } from '../../projections/topics/clients/client-status.ts';
+import type { Micros } from '../../tikv/ids.ts';
 import { readLine, type LineRead } from '../console/console.ts';
 import type { ClusterLab } from '../lab.ts';
 import { beginSettle } from '../core/settle.ts';
 import { quotesNote } from '../syntax/curly-quotes.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
-import { InOrder } from './in-order.ts';
+import { clientWait, InOrder } from './in-order.ts';
 import { inLine, type Script, type ScriptLine } from '../recording/script.ts';
 import { AwaitedRequests } from './unanswered.ts';
 
@@ -39,7 +37,7 @@ export class ScriptRun {
     for (const line of lines) {
       onBegin?.(line);
       const read = needsAnswers ? readLine(line.text, lab.names(), lab.edition) : null;
-      if (read !== null) await this.#awaitClient(clientOf(read));
+      if (read !== null) await this.#awaitClient(read);
       const at = lab.conductor.now;
       const awaitEffect = order?.follow(lab, line.text);
       const answer = await lab.run(line.text);
@@ -60,16 +58,11 @@ export class ScriptRun {
     return this.#awaited.problem(world);
   }
 
-  /**
-   * A script goes on when a request is blocked by a lock. A transaction's next statement then queues behind that
-   * request, but nothing queues behind a plain one, so the client's next line must wait here or it would overtake it.
-   */
-  async #awaitClient(client: NodeId | null): Promise<void> {
+  async #awaitClient(read: LineRead): Promise<void> {
     const { world } = this.#lab;
-    if (client === null || clientStatus(world, client).type !== 'blocked') return;
-    const isFree = (): boolean =>
-      !this.#awaited.open(world).some((each) => each.client === client && isPlain(each.request));
-    await this.#waitFor(isFree);
+    const isAwaited = (op: number): boolean =>
+      this.#awaited.open(world).some((each) => each.op === op);
+    await this.#waitFor(clientWait(world, read, isAwaited));
   }
 
   /** Advances virtual time until `isDone` holds. Resolves to false if it times out first. */
@@ -78,8 +71,3 @@ export class ScriptRun {
     return lab.waits.finish(() => beginSettle(lab, { isDone }, (end) => end === 'done'));
   }
 }
-
-const clientOf = (read: LineRead): NodeId | null =>
-  read.ok && read.action.type === 'command' && read.action.command.type === 'request'
-    ? read.action.command.client
-    : null;

@@ -45,14 +45,14 @@ export class AwaitedRequests {
       this.#lines.get(first.op) ?? 0,
       paragraph([
         t('The script ended before this line got its answer.'),
-        reasonOf(world, first),
+        unansweredReason(world, first),
         t('If that is what you want, end the line with &.'),
       ]),
     );
   }
 }
 
-function reasonOf(world: World, { client }: Operation): string | null {
+export function unansweredReason(world: World, { client }: Operation): string | null {
   const status = clientStatus(world, client);
   if (status.type === 'blocked')
     return t('{client} waits for {txn}’s lock on {key}. Commit or roll back that transaction.', {

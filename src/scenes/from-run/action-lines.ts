@@ -2,9 +2,8 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
-import { printCommand } from '../../lab/commands/print-command.ts';
 import { readLine } from '../../lab/console/console.ts';
-import type { ConsoleNames } from '../../lab/syntax/line-args.ts';
+import type { ClusterLab } from '../../lab/lab.ts';
 import { STAGED_ACTIONS, type TryRequest } from '../../projections/explanations/actions/offer.ts';
 import { offerOf } from '../../projections/explanations/actions/offers.ts';
 import { toRawRequest } from '../../projections/explanations/actions/request-offer.ts';
@@ -14,12 +13,13 @@ import { isSetup } from '../../sim/mark.ts';
 import { mainCommandsOf, type TimedCommand } from '../../sim/recording.ts';
 import { storeNode, type NodeId } from '../../tikv/ids.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
+import { lineIn } from './run-keys.ts';
 import { stepRequestOf } from './step-request.ts';
 
 /** Returns the console line that issues exactly this command, or null if there is none. */
-export function typedLine(command: Command, names: ConsoleNames): string | null {
-  const line = printCommand(command);
-  const read = readLine(line, names);
+export function typedLine(command: Command, lab: ClusterLab): string | null {
+  const line = lineIn(lab.world, command);
+  const read = readLine(line, lab.names());
   if (!read.ok || read.action.type !== 'command') return null;
   return equalPlain(read.action.command, command) ? line : null;
 }

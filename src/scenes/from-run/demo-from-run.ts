@@ -3,7 +3,7 @@
 
 import { equalPlain } from '../../base/plain.ts';
 import { printTry } from '../../lab/commands/print-try-request.ts';
-import { MEANINGS } from '../../lab/dialects.ts';
+import { pageDialect } from '../../lab/dialects.ts';
 import { runOpening } from '../../lab/sample-data/sample-writes.ts';
 import { replayedLab } from '../../lab/in-memory/memory-histories.ts';
 import type { ClusterLab } from '../../lab/lab.ts';
@@ -18,7 +18,7 @@ import { keyAt, rebase, type HistoryPosition } from '../../sim/rebase.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import { commandGroupsOf } from '../../sim/actions.ts';
 import { typedLine, tryRequestsBehind } from './action-lines.ts';
-import { demoText, queryOf, type DemoStep } from './demo-text.ts';
+import { demoApi, demoText, lastEdition, queryOf, type DemoStep } from './demo-text.ts';
 import { isAutomatic } from '../../sim/command.ts';
 
 export interface GeneratedDemo {
@@ -69,7 +69,7 @@ async function draftOf(run: LinkedMoment, opening: 'query' | 'link'): Promise<Dr
     const lab = await replayedLab(start, {
       loom: 'demo',
       build: run.build,
-      dialect: MEANINGS.early.dialect,
+      dialect: pageDialect(lastEdition(run.recording), demoApi(run.recording)),
     });
     const draft = new Draft(lab, run, divergentLines);
     if (opening === 'link') draft.linkHere();
@@ -178,7 +178,7 @@ class Draft {
   }
 
   async #issue({ command, mark }: TimedCommand): Promise<void> {
-    const line = typedLine(command, this.#lab.names());
+    const line = typedLine(command, this.#lab);
     if (line !== null) return this.#runLine(line);
     await this.#lab.conductor.give(command, { mark });
     this.linkHere();

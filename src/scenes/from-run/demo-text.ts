@@ -1,12 +1,15 @@
 // Writes a demo's steps as a Playwright test.
 // Untranslated file: it writes a program.
 
+import { meaningsOfEdition } from '../../lab/dialects.ts';
 import type { LinkedMoment } from '../../lab/recording/moment-link.ts';
 import { WITHIN_MAX } from '../../lab/syntax/argument-limits.ts';
 import { decimal } from '../../lab/syntax/print-duration.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { opensWithSamples } from '../../sim/mark.ts';
+import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
+import { apiOfRun } from './run-keys.ts';
 
 /** An `inputs` step runs the console command `step`, `count` times. */
 export type DemoStep =
@@ -34,7 +37,7 @@ export function demoText({ recording, hash, address, linkedAt, steps }: DemoPlan
     '// A demo plays at a viewer’s speed. To skip all waiting, add test.use({ pace: Infinity }) above.',
     'test.setTimeout(0);',
     ...(linkedAt === null ? [] : [linkRemark(linkedAt)]),
-    `await demo.open(${literal(address)}, { exact: true, edition: ${lastEdition(recording)} });`,
+    `await demo.open(${literal(address)}, { exact: true, edition: ${lastEdition(recording)}, api: '${demoApi(recording)}' });`,
     ...(recording.commands.some(({ mark }) => mark?.step) ? ["await demo.view('steps');"] : []),
     ...steps.flatMap(statements),
     `expect(await demo.hash()).toBe('${hash}');`,
@@ -50,11 +53,14 @@ export function demoText({ recording, hash, address, linkedAt, steps }: DemoPlan
 }
 
 /** Returns the engine version after the last upgrade, which is the one that all of the demo's steps run on. */
-const lastEdition = ({ edition, commands }: Recording): number =>
+export const lastEdition = ({ edition, commands }: Recording): number =>
   commands.reduce(
     (last, { command }) => (command.type === 'upgrade' ? command.edition : last),
     edition,
   );
+
+export const demoApi = (recording: Recording): KeySpace =>
+  meaningsOfEdition(lastEdition(recording)).dialect.api ?? apiOfRun(recording);
 
 const linkRemark = (at: Micros): string =>
   at === 0

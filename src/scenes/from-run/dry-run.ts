@@ -1,10 +1,10 @@
 // A headless cluster for generating a lesson from a run. It can be forked, to try the next action in several ways.
 
-import { MEANINGS } from '../../lab/dialects.ts';
 import { forkPoint } from '../../lab/in-memory/fork.ts';
 import { ClusterLab } from '../../lab/lab.ts';
 import type { Narration } from '../../projections/explanations/narrator/narration.ts';
 import { narrateTraffic } from '../../projections/explanations/narrator/traffic.ts';
+import type { Dialect } from '../../projections/state/dialect.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { Violation } from '../../sim/judges/judge.ts';
@@ -15,13 +15,14 @@ import type { ClusterStart } from '../../sim/recording.ts';
 declare function structuredClone<T>(value: T): T;
 
 export class LessonDryRun {
-  lab: ClusterLab = new ClusterLab({ loom: 'scene', build: '', dialect: MEANINGS.early.dialect });
+  lab: ClusterLab = new ClusterLab({ loom: 'scene', build: '' });
   readonly violations: Violation[] = [];
   #disks: MemoryHosts = memoryHosts();
   readonly #monitor = new InvariantMonitor();
 
-  static async start(plan: ClusterStart): Promise<LessonDryRun> {
+  static async start(plan: ClusterStart, dialect: Dialect): Promise<LessonDryRun> {
     const dryRun = new LessonDryRun();
+    dryRun.lab.dialect = dialect;
     const onRecords = (records: readonly JournalRecord[]): void => {
       dryRun.lab.take(records);
       dryRun.#judge(records);

@@ -270,7 +270,11 @@ async function act(
   const { unseen: automatic, commands, lasted } = segment;
   const end = commands[0]?.at ?? (automatic.at(-1)?.at ?? 0) + lasted;
   const linesOf = isOpening && isTimedOpening(segment) ? timedLines : setupLines;
-  const leadingLines = [...adjustment, ...linesOf(automatic, end), ...messageWaits(segment)];
+  const leadingLines = [
+    ...adjustment,
+    ...linesOf(automatic, end, lab.world),
+    ...messageWaits(segment),
+  ];
   const refused = await runAll(leadingLines, true);
   if (refused !== null) return refused;
   const lines = actionLines(segment, lab.world);

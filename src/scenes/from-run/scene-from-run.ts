@@ -3,6 +3,7 @@
 
 import { assert, must } from '../../base/assert.ts';
 import { textOf, type Bytes } from '../../base/bytes.ts';
+import { dialectOf, LESSON_FORMATS } from '../../lab/dialects.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { t } from '../../language/translate.ts';
 import { familyOf, type ViewName } from '../../projections/pictures/views/names.ts';
@@ -12,6 +13,7 @@ import type { Recording } from '../../sim/recording.ts';
 import { replayTo, type Cut } from '../../sim/replay.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { RegionId } from '../../tikv/ids.ts';
+import { apiOfRun, hasRawSamples } from './run-keys.ts';
 import { isTimedOpening } from './segment-lines.ts';
 import { runSegmentsOf, type RunSegment } from './segments.ts';
 import { pictureFor, regionHighlight } from './lesson-picture.ts';
@@ -20,7 +22,13 @@ import { LessonDryRun } from './dry-run.ts';
 import { differences, fingerprintOf, type FingerprintAspect } from './fingerprint.ts';
 import { titleOf } from './lesson-title.ts';
 import { playScene } from '../play-scene.ts';
-import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from '../scene-format.ts';
+import {
+  FIRST_SCENE_FORMAT,
+  SCENE_FORMAT,
+  type Scene,
+  type SceneSource,
+  type StepSource,
+} from '../scene-format.ts';
 import { readSceneData, STEPS_MAX } from '../scene-reader.ts';
 import { clusterOf, failureWords, SceneRun } from '../scene-run.ts';
 
@@ -53,14 +61,16 @@ export async function sceneFromRun(
   const recording = until ? await recordingUntil(run, until) : run;
   const obstacle = obstacleIn(recording);
   if (obstacle !== null) return refuse(obstacle);
-  const segments = await runSegmentsOf(recording);
+  const meanings = meaningsOf(recording);
+  const dialect = dialectOf(LESSON_FORMATS[meanings.format], meanings);
+  const segments = await runSegmentsOf(recording, dialect);
   const miscount = countProblem(segments.length - 1);
   if (miscount !== null) return refuse(miscount);
-  const head = { ...headOf(recording, segments, view), id };
+  const head = { ...meanings, ...headOf(recording, segments, view), id };
   const blank = readSceneData({ ...head, title: id, script: [{ id, say: id }] });
   if (!blank.ok) return blank;
   const plan = { edition: NEWEST_EDITION, seed: head.seed, cluster: clusterOf(blank.scene) };
-  const dryRun = await LessonDryRun.start(plan);
+  const dryRun = await LessonDryRun.start(plan, dialect);
   const failure = await new SceneRun(blank.scene, dryRun.lab).begin();
   if (failure !== null) return refuse(failureWords(failure));
   const isAboutSteps = head.picture === 'steps' || head.picture === 'race';
@@ -121,17 +131,22 @@ function countProblem(count: number): string | null {
   );
 }
 
+/** Time is manual, because the lesson's waits are found by rehearsal. */
+const meaningsOf = (recording: Recording): Pick<SceneSource, 'format' | 'api' | 'manualTime'> =>
+  hasRawSamples(recording)
+    ? { format: FIRST_SCENE_FORMAT }
+    : { format: SCENE_FORMAT, api: apiOfRun(recording), manualTime: true };
+
 function headOf(
   { seed, cluster }: Recording,
   segments: readonly RunSegment[],
   view: ViewName | undefined,
-): Omit<SceneSource, 'id' | 'title' | 'script'> {
+): Omit<SceneSource, 'format' | 'id' | 'title' | 'script'> {
   const { stores, clients, settings, broken = [], accounts = [] } = cluster;
   const bank = bankAccounts(segments);
   const opening = must(segments[0], 'an opening');
   const isEmpty = opening.outcome.leaders.ofRegions.length === 0 || isTimedOpening(opening);
   return {
-    format: SCENE_FORMAT,
     edition: NEWEST_EDITION,
     seed,
     cluster: {

@@ -15,6 +15,7 @@ import { isUnseen } from '../../sim/mark.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
 import { SECOND, type Micros, type RegionId } from '../../tikv/ids.ts';
 import { tryRequestsBehind } from './action-lines.ts';
+import { lineIn } from './run-keys.ts';
 import type { RunSegment } from './segments.ts';
 import { roundDuration } from './waits.ts';
 
@@ -22,7 +23,7 @@ import { roundDuration } from './waits.ts';
 const LONGEST_PAUSE: Micros = 5 * SECOND;
 
 /** Converts Loom's automatic commands to console lines, adding a wait after each one if time passed after it. */
-export function setupLines(commands: readonly TimedCommand[], end: Micros): string[] {
+export function setupLines(commands: readonly TimedCommand[], end: Micros, world: World): string[] {
   const issuable = commands.filter(({ command }) => isUserIssuable(command));
   // Replace the commands that make sample keys transactional with `try prepare`. No other console line marks keys as
   // converted.
@@ -31,7 +32,7 @@ export function setupLines(commands: readonly TimedCommand[], end: Micros): stri
   const lines = rest.flatMap(({ at, command, mark }, i) => {
     const next = rest[i + 1];
     const pause = (next?.at ?? end) - at;
-    const line = printCommand(command);
+    const line = lineIn(world, command);
     if (command.type !== 'request')
       return pause > 0
         ? [line, `wait ${roundDuration(Math.min(pause, LONGEST_PAUSE), Math.ceil)}`]
@@ -58,12 +59,12 @@ export const isTimedOpening = ({ unseen }: RunSegment): boolean =>
   unseen.some(({ command }) => command.type === 'admin' || isReadAtTimestamp(command)) &&
   unseen.every(({ at, command }) => at % MILLISECOND === 0 && isUserIssuable(command));
 
-export function timedLines(commands: readonly TimedCommand[], end: Micros): string[] {
+export function timedLines(commands: readonly TimedCommand[], end: Micros, world: World): string[] {
   const waitLine = (pause: Micros): string[] => (pause > 0 ? [`wait ${printDuration(pause)}`] : []);
   return [
     ...commands.flatMap(({ at, command }, i) => [
       ...waitLine(at - (commands[i - 1]?.at ?? 0)),
-      printCommand(command),
+      lineIn(world, command),
     ]),
     ...waitLine(Math.min(end - (commands.at(-1)?.at ?? 0), LONGEST_PAUSE)),
   ];
@@ -106,7 +107,7 @@ export function actionLines(
   const visibleIndex = commands.findIndex((each) => !isUnseen(each));
   const setupCount = visibleIndex < 0 ? commands.length : visibleIndex;
   return {
-    setup: setupLines(commands.slice(0, setupCount), commands[setupCount]?.at ?? Infinity),
+    setup: setupLines(commands.slice(0, setupCount), commands[setupCount]?.at ?? Infinity, world),
     do: commands.slice(setupCount).flatMap(({ command }) => linesOf(command, world)),
   };
 }
@@ -114,7 +115,7 @@ export function actionLines(
 /** Converts a command to console lines. Page reloads and crashes have no console command, so they become `kill` lines. */
 function linesOf(command: Command, world: World): string[] {
   if (command.type === 'crash') return [printCommand({ type: 'kill', node: command.node })];
-  if (command.type !== 'power-cut') return [printCommand(command)];
+  if (command.type !== 'power-cut') return [lineIn(world, command)];
   const running = Object.values(world.nodes)
     .filter(({ status }) => status === 'up' || status === 'paused')
     // Put the stores last, because the step's headline describes the last command and should be about a store.

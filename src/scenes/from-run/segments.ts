@@ -5,6 +5,7 @@ import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { TryRequest } from '../../projections/explanations/actions/offer.ts';
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
+import type { Dialect } from '../../projections/state/dialect.ts';
 import type { World } from '../../projections/state/world.ts';
 import { openUnit, unitsOf } from '../../projections/topics/attempts/units.ts';
 import { isSettled } from '../../projections/topics/clients/client-status.ts';
@@ -63,8 +64,8 @@ function spansOf(commands: readonly TimedCommand[]): Span[] {
   return [{ from: 0, actsAt: openingEnd, to: openingEnd }, ...spans];
 }
 
-export async function runSegmentsOf(recording: Recording): Promise<RunSegment[]> {
-  const run = await LessonDryRun.start(planOf(recording));
+export async function runSegmentsOf(recording: Recording, dialect: Dialect): Promise<RunSegment[]> {
+  const run = await LessonDryRun.start(planOf(recording), dialect);
   const { conductor, world } = run.lab;
   const all = recording.commands;
   const segments: RunSegment[] = [];

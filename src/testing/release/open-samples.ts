@@ -58,6 +58,7 @@ const OPENERS: Readonly<Record<string, Opener>> = {
   'loom-history/1': (text) => checkLinearizable(JSON.parse(text).entries),
   'loom-databases/1': openDatabases,
   'loom/1': (text) => openLesson(accepted(readSceneText(text)).scene),
+  'loom/2': (text) => openLesson(accepted(readSceneText(text)).scene),
   '#s=': (text) => openLesson(accepted(readSceneLink(text)).scene),
   'loom-rule/1': (text) => exerciseFields(accepted(readExerciseText(text)).exercise),
   '#x=': openExerciseLink,

@@ -1,10 +1,12 @@
 // Exports a run as a demo, and plays such a demo on an in-memory cluster instead of the page.
 
 import { strictEqual } from 'node:assert';
+import { pageDialect } from '../../lab/dialects.ts';
 import { runOpening } from '../../lab/sample-data/sample-writes.ts';
 import { startInMemory } from '../../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../../lab/lab.ts';
 import { demoFromRun } from '../../scenes/from-run/demo-from-run.ts';
+import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { runDemoText } from '../fixtures/free-play.ts';
 import { accepted } from './testdata.ts';
 
@@ -17,13 +19,21 @@ export async function writeDemo(lab: ClusterLab): Promise<string> {
 export async function openDemo(text: string): Promise<object> {
   let lab!: ClusterLab;
   const demo = {
-    async open(query: string, { edition }: { edition: number }): Promise<void> {
+    async open(
+      query: string,
+      { edition, api }: { edition: number; api?: KeySpace },
+    ): Promise<void> {
       const pairs = [...new URLSearchParams(query)].map(([name, value]) => [
         name,
         JSON.parse(value),
       ]);
       const { seed, stores, clients, ...settings } = Object.fromEntries(pairs);
-      lab = await startInMemory({ seed, edition, cluster: { stores, clients, settings } });
+      lab = await startInMemory({
+        seed,
+        edition,
+        dialect: pageDialect(edition, api),
+        cluster: { stores, clients, settings },
+      });
       await runOpening(lab.conductor, 'samples', lab.dialect);
     },
     run: async (line: string): Promise<object> => accepted(await lab.run(line)),

@@ -38,8 +38,9 @@ async function playHandles(scene: Scene): Promise<object[]> {
       values.map((value) => ({ name, value })),
     );
     for (const move of moves) {
-      const { lab, steps } = await playScene(scene, { steps: forkOf(scene, i) });
-      const refused = await playMoves(lab, tried, [move], steps.map(accepted).at(-1)?.bound ?? {});
+      const { lab, steps, run } = await playScene(scene, { steps: forkOf(scene, i) });
+      for (const step of steps) accepted(step);
+      const refused = await playMoves(lab, tried, [move], run);
       const meetsGoal = accepted(lab.evaluate(tried.goal?.when ?? 'false')).value;
       results.push({ refused, meetsGoal, hash: lab.hash() });
     }

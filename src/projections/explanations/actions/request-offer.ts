@@ -4,6 +4,7 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import {
+  isAutocommit,
   isBasic,
   isRawOnly,
   type ClientRequest,
@@ -113,6 +114,10 @@ const isKeyRequest = (request: ClientRequest): request is KeyRequest =>
 
 /** Converts a transactional write to its raw form. The `try` command expects that form, and adapts it to the key's kind. */
 export function toRawRequest(request: ClientRequest): ClientRequest {
+  if (isAutocommit(request)) {
+    const { space: _space, ...raw } = request;
+    return raw;
+  }
   if (request.type === 'txn-put') return { ...request, type: 'put' };
   if (request.type === 'txn-delete') return { ...request, type: 'delete' };
   return request.type === 'insert' ? { ...request, type: 'cas', previous: null } : request;

@@ -83,13 +83,8 @@ function catchUp(thread: Thread, scene: Scene, step: number): void {
     const state = threadState(thread);
     if (state.tried === null || tryShown(state) === null) return;
     setDrawn(thread, false);
-    const { done } = await replayScene(thread, scene, forkOf(scene, step));
-    await playMoves(
-      thread.worker.lab,
-      tryOf(scene, step),
-      state.drawnMoves,
-      done.at(-1)?.bound ?? {},
-    );
+    const { run } = await replayScene(thread, scene, forkOf(scene, step));
+    await playMoves(thread.worker.lab, tryOf(scene, step), state.drawnMoves, run);
     thread.clockAfterStep = await thread.worker.standing();
     setDrawn(thread, true);
   });

@@ -105,7 +105,7 @@ export async function showHandIn(scene: Scene, handIn: HandIn): Promise<void> {
   }));
   if (thread === null) return;
   await enqueue(thread, async () => {
-    const shown = await thread.worker.show(handIn.moment.recording);
+    const shown = await thread.worker.show(handIn.moment.recording, scene);
     update(thread, { phase: shown.ok ? 'standing' : 'failed' });
   });
 }

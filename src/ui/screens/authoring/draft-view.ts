@@ -6,6 +6,7 @@ import { t } from '../../../language/translate.ts';
 import guide from '../../../manual/writing-lessons.md?raw';
 import { newWorld } from '../../../projections/state/world.ts';
 import { sceneCompletions } from '../../../scenes/scene-completions.ts';
+import { SCENE_FORMAT } from '../../../scenes/scene-format.ts';
 import { shownThread } from '../../actions/lesson/scene-threads.ts';
 import { newYamlEditor, showProblems } from '../../components/yaml-editor.ts';
 import { resumeLesson, useEditor, writeLesson } from '../../state/library/editor-store.ts';
@@ -14,7 +15,7 @@ import { checkSoon, useDraftStatus } from './draft-status.ts';
 
 /** A new author starts with the example from the manual. */
 // Untranslated: this is the source of a lesson.
-const EXAMPLE = /```yaml[^\n]*\n(format: .*?)```/s.exec(guide)?.[1] ?? 'format: loom/1\n';
+const EXAMPLE = /```yaml[^\n]*\n(format: .*?)```/s.exec(guide)?.[1] ?? `format: ${SCENE_FORMAT}\n`;
 
 let cached: { readonly view: EditorView; readonly opened: number; readonly label: string } | null =
   null;

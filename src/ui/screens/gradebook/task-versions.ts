@@ -20,6 +20,7 @@ import { isCustomTask } from '../../../lessons/tasks.ts';
 import { puzzleRevisionOf } from '../../../puzzles/puzzle-revision.ts';
 import { puzzleData } from '../../../puzzles/read-puzzle.ts';
 import { hidesAnswers, lacksSolution } from '../../../scenes/for-students.ts';
+import { statedMeanings } from '../../../scenes/scene-dialect.ts';
 import { editionOf, type Scene } from '../../../scenes/scene-format.ts';
 import { storedExercises } from '../../state/library/custom-exercises.ts';
 import { storedPuzzles } from '../../state/library/custom-puzzles.ts';
@@ -95,6 +96,7 @@ export function withCurrentTasks(
 
 /** A lesson's answers are computed by playing it, so they depend on its run as well as on its questions. */
 const runOf = (scene: Scene): unknown[] => [
+  statedMeanings(scene),
   [editionOf(scene), scene.seed, scene.cluster, scene.start, scene.steer, scene.setup ?? []],
   scene.script.map((step) => [step.setup ?? [], step.do, step.until, step.bind]),
 ];
