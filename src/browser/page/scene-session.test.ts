@@ -1,5 +1,6 @@
 // Tests playing a lesson in the page against a simulation whose messages arrive late.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { playScene as playInMemory } from '../../scenes/play-scene.ts';
 import { readScene } from '../../scenes/scene-reader.ts';
 import { SceneRun } from '../../scenes/scene-run.ts';
 import { RECORDING_FORMAT } from '../../sim/recording.ts';
@@ -106,6 +107,30 @@ test.each([0, 1, 3])(
     const now = await playScene(0, true);
     expect(await playScene(late, false)).toBe(now);
     expect(await playScene(late, true)).toBe(now);
+  },
+);
+
+test.each(['max', 2000] as const)(
+  'waiting lines are played at speed %s, and give the journal that they give without a page',
+  async (speed) => {
+    const script = [
+      { id: 'write', do: ['put ann 1', 'begin', 'put ann 2', 'commit'], say: 'Ann is written.' },
+      { id: 'kill', do: ["kill {leader('r1')}", 'get ann'], say: 'Another store answers.' },
+    ];
+    const read = readScene({ ...SCENE, format: 'loom/2', setup: ['put bob 1'], script });
+    if (!read.ok) throw new Error(read.problem.message);
+    const { scene: on, session, caller } = await pageWith(1);
+    session.setSpeed(speed);
+    await on.begin(read.scene);
+    const run = new SceneRun(read.scene, on.lab);
+    on.pace = 'fast';
+    expect(await run.begin()).toBe(null);
+    on.pace = 'shown';
+    const play = vi.spyOn(session, 'play');
+    while (run.done < script.length) expect((await run.next()).ok).toBe(true);
+    expect(play).toHaveBeenCalled();
+    expect(await caller.call.hash()).toBe((await playInMemory(read.scene)).hash);
+    on.close();
   },
 );
 
