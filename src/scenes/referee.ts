@@ -120,6 +120,7 @@ export class Referee {
     this.#world = context.world;
     const { names, functions } = context.vocabulary;
     this.#vocabulary = {
+      ...context.vocabulary,
       // `now` is the time of the record that is being judged. The simulation's clock may already be further ahead.
       names: { ...names, now: () => this.#world.at / 1000 },
       functions: {
@@ -156,8 +157,7 @@ export class Referee {
     const unmetGoals = this.#goals.filter((_, i) => goals[i] === null);
     if (failed !== null || unmetGoals.length === 0) return null;
     const holdAt = (ms: number, conditions: readonly Expression[]): boolean[] => {
-      const { names, functions } = this.#vocabulary;
-      const later = { functions, names: { ...names, now: () => ms } };
+      const later = { ...this.#vocabulary, names: { ...this.#vocabulary.names, now: () => ms } };
       return conditions.map((condition) => this.#holds(condition, later));
     };
     let early = Math.floor(this.#world.at / 1000);

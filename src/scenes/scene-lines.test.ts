@@ -61,7 +61,7 @@ test('a line that has no effect in time fails its step', async () => {
 
 test('a request may stay blocked across steps, but not past the end in silence', async () => {
   const blocked = [
-    { do: ['put a 1', 'begin pessimistic', 'put a 2'] },
+    { do: ['put a 1', 'begin pessimistic', 'lock a'] },
     { do: 'c2: put a 3', expect: "!client('c2').last.ended" },
   ];
   const freed = { do: ['commit', 'get a'], expect: READS(3) };
@@ -80,7 +80,7 @@ test('the lines of a try wait too', async () => {
     do: ['put a {{$value}}', 'get a'],
     goal: { when: READS(2), say: 'It is 2.' },
   };
-  const player = await startTry(lesson([{ try: tried }]), 0);
+  const player = await startTry(lesson([{ try: tried }], { picture: 'logs' }), 0);
   expect((await player.play([{ name: '$value', value: 2 }])).tried.meetsGoal).toBe(true);
 });
 

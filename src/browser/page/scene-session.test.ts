@@ -90,8 +90,8 @@ async function playScene(framesLate: number, hurry: boolean): Promise<string> {
   const run = new SceneRun(read.scene, on.lab);
   on.pace = 'fast';
   expect(await run.begin()).toBe(null);
-  on.pace = 'shown';
   while (run.done < read.scene.script.length) {
+    on.pace = 'shown';
     const next = run.next();
     if (hurry) await on.hurry();
     expect(must(await next, 'an answer').ok).toBe(true);
@@ -110,7 +110,7 @@ test.each([0, 1, 3])(
   },
 );
 
-test.each(['max', 2000] as const)(
+test.each(['max', 3_100_000] as const)(
   'waiting lines are played at speed %s, and give the journal that they give without a page',
   async (speed) => {
     const script = [

@@ -78,8 +78,9 @@ export function newSceneSession(
       close();
       reportClosed();
     },
-    /** Fast-forwards to the condition that the scene is currently waiting for. */
+    /** Fast-forwards through the current step, which may have a wait for each of its lines. */
     async hurry() {
+      scene.pace = 'fast';
       // Stop the clock first, so that no frame advances time past the goal.
       await session.stand();
       await call.hurry();

@@ -164,7 +164,6 @@ function liveOf(thread: Thread): Live {
 /** Finishes any running step, which would fail if the session switched to another history. */
 async function finishStep(thread: Thread): Promise<void> {
   if (threadState(thread).phase !== 'running') return;
-  thread.worker.pace = 'fast';
   await thread.worker.hurry();
   await thread.queue;
 }
