@@ -196,7 +196,7 @@ test('a script runs, and its saved recording and trace match the run', async () 
   expect(out).toMatch(
     /wait until \{op\(1\)\.ended\}\n +1\.898 {2}S1 rejected c1's request: .*\(put ann 43\)\n/,
   );
-  expect(out.match(/\(put ann 43\)$/gm)).toHaveLength(3);
+  expect(out.match(/\(put ann 43\)$/gm)).toHaveLength(4);
   expect(out).toMatch(/ kill s3\n +2\.013 {2}You killed S3, the leader of term 6 {2}\(kill s3\)\n/);
   // A lost message's line already names its command, so the command is not repeated.
   expect(out).toMatch(/was lost: S3 is down {2}\(get ann\)\n/);

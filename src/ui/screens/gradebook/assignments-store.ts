@@ -100,10 +100,14 @@ export function removeAssignment(assignment: Assignment): void {
 }
 
 /** Each revision gets its own name, because the teacher needs the earlier files to grade earlier hand-ins. */
-export function saveAssignment(assignment: Assignment): void {
+export function revisionFileName(assignment: Assignment): string {
   const revision = revisionNumber(assignment);
-  const name = fileNameOf(assignment) + (revision > 1 ? `-revision-${revision}` : '');
-  download(writeAssignmentText(assignment), `${name}.yaml`, 'application/yaml');
+  return fileNameOf(assignment) + (revision > 1 ? `-revision-${revision}` : '');
+}
+
+export function saveAssignment(assignment: Assignment): void {
+  const name = `${revisionFileName(assignment)}.yaml`;
+  download(writeAssignmentText(assignment), name, 'application/yaml');
 }
 
 /** Returns the assignment embedded in this page if it is a copy of Loom saved for a class, and otherwise null. */

@@ -143,6 +143,7 @@ test('a lesson that was edited after it was assigned goes out as a new revision,
   );
 
   expect((await savedBy(page, 'Save your file')).name).toBe('week-1-revision-2.yaml');
+  expect((await packedBy(page, 'Save for my class')).name).toBe('week-1-revision-2.html');
 
   await page.click('Open the gradebook');
   const work = quizWork({ kill: 'no', restart: 'yes' });

@@ -18,7 +18,7 @@ import { navigate } from '../../navigation/navigate.ts';
 import { copy } from '../../platform/copy.ts';
 import { readOwnFile } from '../../platform/own-files.ts';
 import { addressOf, linksLeadNowhere, usePublicAddress } from '../../platform/public-address.ts';
-import { saveAssignment } from './assignments-store.ts';
+import { revisionFileName, saveAssignment } from './assignments-store.ts';
 import { chooseAssignment } from './gradebook-store.ts';
 
 interface Props {
@@ -54,7 +54,7 @@ export function HandOut({ assignment }: Props): ReactNode {
       <BigButton
         isPrimary
         icon="download"
-        onClick={() => save(classContent(assignment, []), fileNameOf(assignment))}
+        onClick={() => save(classContent(assignment, []), revisionFileName(assignment))}
       >
         {t('Save for my class')}
       </BigButton>
