@@ -40,6 +40,10 @@ function randomAction(lab: ClusterLab, rng: Rng): Promise<unknown> {
   const roll = below(rng, 100);
   if (roll < 40) return attempt(lab, () => pressNext(lab));
   if (roll < 48) return attempt(lab, () => lab.run(`try ${pick(rng, STAGED_ACTIONS)}`));
+  if (roll < 56) {
+    const key = pick(rng, ['ann', 'bob', 'zoe']);
+    return lab.run(pick(rng, [`put ${key} ${roll}`, `put ${key} 100`, `get ${key}`, 'scan']));
+  }
   if (roll < 70) return attempt(lab, () => lab.run(`try ${pick(rng, BUTTON_ACTIONS)}`));
   if (roll < 78) return undoNewest(lab);
   if (roll < 80) return lab.conductor.give({ type: 'power-cut', kept: [] });

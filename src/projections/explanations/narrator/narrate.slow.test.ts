@@ -54,12 +54,9 @@ test.each(sampled([1], [1, 2, 3]))(
       /^Nothing is lost\. \/ The stores had no leader for .*s\. S\d took over/,
     );
     await runAll(lab, [`restart ${first}`, 'config set schedule.leader-schedule-limit 0']);
-    const request = { type: 'put', key: 'zoe', value: '100' } as const;
-    await lab.give(
-      { type: 'request', client: 'c1', request },
-      { mark: { continues: true, role: 'sample' } },
-    );
-    expect(await story([], 'sending copying written')).toMatch(
+    const request = { type: 'put', key: 'zoe', value: '100', space: 'txn' } as const;
+    await lab.give({ type: 'request', client: 'c1', request }, { mark: { continues: true } });
+    expect(await story([], 'timestamp (sending )+copying written')).toMatch(
       /^A write counts once most disks have it\. \/ c1 wrote zoe = 100\. S.* had saved it/,
     );
     expect(await story(['try split joe'], 'split-asked splitting moving split')).toMatch(
@@ -93,7 +90,7 @@ test('every other action is narrated to completion', async () => {
   expect(await story('try conflict', 'racing lock-wait starting-over both-finished')).toMatch(
     /^Both transfers went through\. \/ They had a conflict over \w+, so c\d started over/,
   );
-  await story('try write', 'reading locking locked finished');
+  await story('try write', 'timestamp (sending )+copying written');
   await runAll(session.lab, ['load append 10/s for 10s', 'wait 25s']);
   expect(await story('try store', 'joined( moving)+ filled')).toMatch(/^S5 now keeps/);
   await story('kill s1', 'leader-out electing taken-over');

@@ -94,7 +94,7 @@ describe.each(
       NEXT,
     ]);
     expect(readable).toMatch(
-      /waits for a majority.*c1 tries again.*is committed\. \/ S\d still has the first try/,
+      /waits for a majority.*c1 tries again.*c1 wrote \w+ = 100\. \/ S\d still has the first try/,
     );
     expect(ending).toMatch(/^S\d discarded its write of \w+\..*c1 tried again/);
     expect(story).toContain('discarded');
@@ -128,20 +128,21 @@ describe.each(
   });
 });
 
-const CUT = 'partition s2,c1|s1,s3,pd; put bob 1';
+/** A raw write needs neither PD nor a check, so a leader that is cut off still adds it to its log. */
+const CUT = 'put k 0 --raw; wait 300ms; partition s2,c1|s1,s3,pd; put k 1';
 
 test.each([
   [
     [`${CUT}; wait 1100ms; heal`],
-    /S2 discarded its write of bob.*c1 tries again.*c1 wrote bob = 1\. \/ S2 discarded/,
+    /S2 discarded its write of k.*c1 tries again.*c1 wrote k = 1\. \/ S2 discarded/,
   ],
   [[CUT, 'heal'], /Outcome unknown.*S2 discarded.*had stopped waiting/],
-  [[CUT, 'kill s2; heal', 'restart s2'], /S2 discarded its write of bob/],
-  [[`${CUT}; wait 200ms; heal`], /^(?!.*discarded).*c1 wrote bob = 1/],
+  [[CUT, 'kill s2; heal', 'restart s2'], /S2 discarded its write of k/],
+  [[`${CUT}; wait 200ms; heal`], /^(?!.*discarded).*c1 wrote k = 1/],
   [['try cut', 'load hot 20/s for 2s', 'heal'], /S2 discarded its write/],
   [
     ['try cut; wait 1500ms; heal'],
-    /S2 discarded its write.*c1 tries again.*is committed\. \/ S2 discarded/,
+    /S2 discarded its write.*c1 tries again.*c1 wrote zoe = 100\. \/ S2 discarded/,
   ],
   [['kill s2; campaign s1; campaign s3'], /S1 and S3 split the vote.*with a split vote/],
   [['pause s2', 'resume s2'], /no leader for 1\.1\ss.*S2 caught up/],

@@ -6,6 +6,8 @@ import { listener } from '../../../testing/harness/drivers/listener.ts';
 import type { World } from '../../state/world.ts';
 import { openRowsOf } from './cards.ts';
 import { replicaTableOf } from './rows.ts';
+import { MEANINGS } from '../../../lab/dialects.ts';
+import { firstVisit } from '../../../testing/harness/drivers/new-user.ts';
 
 function labelsIn(world: World, cells: number): string[] | undefined {
   const open = replicaTableOf(world).rows.map(({ startKey }) => startKey);
@@ -21,7 +23,7 @@ function labelsIn(world: World, cells: number): string[] | undefined {
 }
 
 test('setup entries share one cell, but the same request from the user keeps its label', async () => {
-  const { lab } = await listener(2);
+  const lab = await firstVisit(2, undefined, MEANINGS.early.dialect);
   await runAll(lab, [
     'config set raftstore.raft-log-gc-threshold 1000',
     'put bob 1',

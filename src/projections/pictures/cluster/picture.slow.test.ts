@@ -9,13 +9,14 @@ import { NO_SPLITS } from '../../../storm/run/quiet-pd.ts';
 import { KEYS_KEPT } from '../../state/mvcc.ts';
 import { memoryHosts } from '../../../sim/memory-hosts.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
-import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { txnLabOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { runLostMajority } from '../../../storm/lost-majority/lost-majority.ts';
 import { runToViolation, type StormPlan } from '../../../storm/profiles/kinds.ts';
 import type { StormResult } from '../../../storm/run/storm-run.ts';
 import { runSwarmOnce } from '../../../storm/mixed/mixed-storm.ts';
 import { comparePicture } from '../../../testing/harness/oracles/picture-oracle.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
+import { newRng, pick } from '../../../base/rng.ts';
 
 const KINDS = [
   'swarm',
@@ -97,6 +98,29 @@ test('tiles stay accurate for batches, swaps, deleted ranges and long values, th
     expect(counts['not-kept']).toBeUndefined();
   }
 });
+
+test.each([1, 2, 3])(
+  'tiles stay accurate for plain writes on transactional keys under faults (seed %i)',
+  async (seed) => {
+    const lab = await txnLabOf(seed);
+    const rng = newRng(seed, 'plain writes');
+    await runAll(lab, ['wait 3s']);
+    for (let turn = 0; turn < 40; turn++) {
+      const key = pick(rng, ['ann', 'bob', 'zoe']);
+      const store = pick(rng, ['s1', 's2', 's3']);
+      const value = pick(rng, [`${turn}`, `${turn}`, `${turn}`.repeat(300)]);
+      // Some of these lines are refused, such as the restart of a store that is running.
+      await lab.run(pick(rng, [`put ${key} ${value}`, `c2: put ${key} ${turn}`, `delete ${key}`]));
+      await lab.pass(pick(rng, [100_000, 170_000, 190_000]));
+      const faults = [`kill ${store}`, 'isolate leader', 'split joe', 'c2: move 1 ann zoe'];
+      await lab.run(pick(rng, [...faults, 'heal', 'heal', ...Array(4).fill(`restart ${store}`)]));
+      await lab.pass(pick(rng, [50_000, 1_500_000]));
+    }
+    const { faults, counts } = await comparePicture(lab.conductor.recording(), 200_000);
+    expect(faults.slice(0, 3)).toEqual([]);
+    expect(counts['disk']).toBeGreaterThan(0);
+  },
+);
 
 test('beyond the key limit, a tile is marked as not kept instead of being wrong', async () => {
   const lab = await startInMemory({ cluster: { settings: NO_SPLITS } });

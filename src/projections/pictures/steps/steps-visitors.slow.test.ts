@@ -8,12 +8,13 @@ import { StepsUser } from '../../../testing/harness/drivers/steps-user.ts';
 import { tableProblems } from '../../../testing/harness/oracles/steps-oracle.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 import type { StepsTable } from './steps-table.ts';
+import { MEANINGS } from '../../../lab/dialects.ts';
 
 const USER_COUNT = process.env['LOOM_VISITORS'];
 const FIRST = Number(process.env['LOOM_SEED'] ?? 1);
 const SEEDS = Array.from({ length: Number(USER_COUNT ?? sampled(3, 40)) }, (_, i) => FIRST + i);
 
-/** Seeds that have exposed bugs in the past. */
+/** Seeds that have exposed bugs in the past, in clusters whose sample keys began raw. */
 const REGRESSION_SEEDS = USER_COUNT ? [] : [54, 2057, 2121, 3081, 61_907];
 
 const counts: Record<string, number> = {};
@@ -22,7 +23,8 @@ afterAll(() => void (USER_COUNT && process.stdout.write(`${JSON.stringify(counts
 test.each([...SEEDS, ...REGRESSION_SEEDS])(
   'user %i sees only correct tables, and always has a next step',
   async (seed) => {
-    await expect((await StepsUser.start(seed, counts)).play()).resolves.toBeUndefined();
+    const dialect = REGRESSION_SEEDS.includes(seed) ? MEANINGS.early.dialect : undefined;
+    await expect((await StepsUser.start(seed, counts, dialect)).play()).resolves.toBeUndefined();
   },
   120_000,
 );

@@ -25,6 +25,8 @@ import { tableProblems } from '../oracles/steps-oracle.ts';
 import { StepsTruth } from '../oracles/steps-truth.ts';
 import { labOfRecording } from './lab-of.ts';
 import { firstVisit } from './new-user.ts';
+import { pageDialect } from '../../../lab/dialects.ts';
+import type { Dialect } from '../../../projections/state/dialect.ts';
 
 const ROUNDS = 3;
 const PRESSES_TO_FINISH = 60;
@@ -50,22 +52,30 @@ export class StepsUser {
     this.#keys = ['ann', 'bob', 'amy', 'joe', 'zed'].slice(0, pick(this.#rng, [2, 2, 3, 3, 5]));
   }
 
-  static async start(seed: number, counts: Record<string, number> = {}): Promise<StepsUser> {
+  static async start(
+    seed: number,
+    counts: Record<string, number> = {},
+    dialect: Dialect = pageDialect(),
+  ): Promise<StepsUser> {
     const user = new StepsUser(seed, counts);
     let monitor = new InvariantMonitor();
-    user.lab = await firstVisit(seed, (records) => {
-      if (records[0]?.n === 0) {
-        user.truth = new StepsTruth();
-        monitor = new InvariantMonitor();
-      }
-      // Tolerate a missing-lock violation if console commands were typed, because they let a pessimistic transaction
-      // commit a key that it never locked.
-      const isExpected = ({ facts }: { facts: object }): boolean =>
-        'missingLock' in facts &&
-        user.#lines.some((line) => /^(c\d: )?(txn-put|commit)/.test(line));
-      user.#violated.push(...monitor.observe(records).filter((each) => !isExpected(each)));
-      for (const record of records) user.truth.records.push(record);
-    });
+    user.lab = await firstVisit(
+      seed,
+      (records) => {
+        if (records[0]?.n === 0) {
+          user.truth = new StepsTruth();
+          monitor = new InvariantMonitor();
+        }
+        // Tolerate a missing-lock violation if console commands were typed, because they let a pessimistic transaction
+        // commit a key that it never locked.
+        const isExpected = ({ facts }: { facts: object }): boolean =>
+          'missingLock' in facts &&
+          user.#lines.some((line) => /^(c\d: )?(txn-put|commit)/.test(line));
+        user.#violated.push(...monitor.observe(records).filter((each) => !isExpected(each)));
+        for (const record of records) user.truth.records.push(record);
+      },
+      dialect,
+    );
     return user;
   }
 
@@ -82,6 +92,8 @@ export class StepsUser {
           ...new Set(['c1', 'c2', ...Object.keys(this.lab.world.clients)]),
         ]);
         await (below(rng, 100) < disturbPercent ? this.#disturb(client) : this.#press(client));
+        if (!this.lab.dialect.convertsSamples && below(rng, 100) < disturbPercent / 2)
+          await this.#writePlainly();
       }
       await this.#finish({ mayFail: true });
     }
@@ -95,6 +107,18 @@ export class StepsUser {
       await this.#step('c1', { does: 'write', key: 'ann', value: '1' });
       await this.#finish();
     }
+  }
+
+  /** Puts or deletes a key from a client that has no transaction, if there is one. */
+  async #writePlainly(): Promise<void> {
+    const { world } = this.lab;
+    const client = Object.keys(world.clients).find((each) => {
+      const { state, isOpen } = columnOf(world, each);
+      return state === 'ready' && !isOpen;
+    });
+    const key = pick(this.#rng, this.#keys);
+    const line = pick(this.#rng, [`put ${key} 7`, `put ${key} 80`, `delete ${key}`]);
+    if (client !== undefined) await this.run(`${client}: ${line}`);
   }
 
   /** Ends every open transaction with the controls that the tab offers, and throws if they are not enough. */

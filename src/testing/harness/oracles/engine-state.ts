@@ -25,6 +25,8 @@ export interface EngineKeyState {
 export interface EngineWriteState {
   readonly value: Bytes | null;
   readonly isOnDisk: boolean;
+  /** A put or delete on a transactional key, outside any transaction. */
+  readonly isPlain?: true;
 }
 
 export interface EngineReplicaState {
@@ -142,7 +144,11 @@ function writesOf(
       for (const bound of bounds.filter((each) => decodeRawKey(each) !== null))
         writes.set(bound, { value: op.type === 'put' ? decodeRawValue(op.value) : null, isOnDisk });
     }
-    for (const [bound, { next }] of versionsIn(eventsOfBatch(ops))) {
+    const isPlain = eventsOfBatch(ops).some(
+      (each) => 'isAutocommit' in each && each.gcFence === null,
+    );
+    for (const [bound, { next, value }] of versionsIn(eventsOfBatch(ops))) {
+      if (isPlain) writes.set(bound, { value, isOnDisk, isPlain });
       const known = writes.get(bound);
       // An entry that only renews a lock omits a long value, so keep the value that is already known.
       const isRenewal =

@@ -275,9 +275,10 @@ class Moment {
     // Skip a killed store whose disk state is uncertain: it may have finished a write while paused, or lost one that it
     // acknowledged.
     if (!seen.hasPower && (seen.hasLied || seen.isPaused)) return;
-    if (isPending || bound < TXN_KEY_PREFIX)
+    const isPlain = bound < TXN_KEY_PREFIX || pending?.isPlain;
+    if (isPending || isPlain)
       this.#same(`the logged write of ${bound}`, isPending ? tile.next : undefined, pending?.value);
-    if (isPending && bound < TXN_KEY_PREFIX && !seen.hasLied && !seen.isPaused)
+    if (isPending && isPlain && !seen.hasLied && !seen.isPaused)
       this.#same(`${bound} being on disk`, tile.state === 'disk', pending?.isOnDisk);
   }
 }

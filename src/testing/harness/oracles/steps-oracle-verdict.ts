@@ -67,8 +67,13 @@ export function checkVerdict(trial: TableCheck, all: readonly OracleUnit[]): voi
   );
   const txns = units.flatMap((work) => work.txns);
   const firstTs = Math.min(...txns.map(({ startTs }) => startTs ?? Infinity));
+  const endN = Math.max(...units.map((work) => work.endN));
+  const plainWrites = stored.versions.filter(
+    ({ startTs, commitTs }) => truth.writers.has(startTs) && commitTs > firstTs,
+  );
   if (verdict.type === 'unjudged') {
     const reasons = {
+      plain: plainWrites.some(({ n }) => n < endN),
       many: units.length > JUDGED_UNITS_MAX,
       unknown: txns.some(
         ({ end, startTs }) =>
@@ -102,7 +107,11 @@ export function checkVerdict(trial: TableCheck, all: readonly OracleUnit[]): voi
         return false;
       values.set(key, value);
     }
-    return keys.every((key) => values.get(key) === stored.visible(key, Infinity).value);
+    // The result is what the keys held until a plain write changed them. Keys that no unit uses do not count.
+    return accesses.every(({ key }) => {
+      const until = plainWrites.find((write) => write.key === key && write.n > endN)?.commitTs;
+      return values.get(key) === stored.visible(key, (until ?? Infinity) - 1).value;
+    });
   };
   const serial = ordersOf(units.filter(({ isKept }) => isKept))
     .filter(explains)

@@ -15,9 +15,11 @@ import {
   type StepsTruth,
   type OracleUnit,
 } from './steps-truth.ts';
+import { isAutocommit } from '../../../tikv/client/request.ts';
 
 /** The table may hide ended units, but never this many of the newest. */
 const NEWEST_UNITS_SHOWN = 6;
+const PLAIN_WRITES_SHOWN = 12;
 /** A list names this many items, and then says “and 2 more”. */
 const LISTED_MAX = 4;
 
@@ -122,12 +124,17 @@ function checkRows(trial: TableCheck, units: readonly OracleUnit[]): void {
   }
 }
 
-function matchesRecord({ records }: StepsTruth, { n, label }: StepsRow): boolean {
+function matchesRecord({ records, writers }: StepsTruth, { n, label }: StepsRow): boolean {
   const { event, id } = records[n]!;
   const names = (node: string | null): boolean =>
     label.toLowerCase().includes(node?.replace('pd1', 'pd') ?? '');
   if (event.type === 'command/given')
     return !('node' in event.command) || names(event.command.node);
+  if (event.type === 'mvcc/write-written') {
+    const { key, shortValue, startTs } = event;
+    const what = shortValue === null ? `deleted ${key}` : `wrote ${key} = ${shortValue}`;
+    return plain(label) === `${writers.get(Number(startTs))} ${what}`;
+  }
   if (event.type === 'node/killed') return names(event.node);
   return event.type === 'raft/became-leader'
     ? names(id.node)
@@ -392,13 +399,21 @@ function checkStack(
   claim(unmatched.size === 0, 'a lock is invented', [key, ...unmatched]);
   for (const change of table.hiddenTransactions > 0 ? [] : stored.changes.values()) {
     if (change.key !== key || rowOfChange(change.n) >= 0) continue;
-    // Allow lock changes by Loom's own setup transactions and by garbage collection, which have no rows in the table.
+    if (truth.writers.has(change.startTs)) {
+      const isEarlier = rows.every(({ type, n }) => type === 'gap' || n > change.n);
+      const later = rows.filter(({ n }) => truth.writers.has(stored.changes.get(n)?.startTs ?? -1));
+      claim(isEarlier || later.length >= PLAIN_WRITES_SHOWN, 'a plain write has no row', change);
+      continue;
+    }
+    // Allow lock changes by Loom's own setup transactions, by plain requests and by garbage collection, which have no
+    // rows in the table.
     const isUnseen = commands.some(({ n, event, mark }) => {
       const command = event.type === 'command/given' && n < change.n ? event.command : null;
       return (
         command?.type === 'request' &&
         command.client === (change.by ?? command.client) &&
         (command.request.type === 'gc' ||
+          isAutocommit(command.request) ||
           (mark?.role && txns.some((txn) => !isHidden(txn) && txn.n < n)))
       );
     });

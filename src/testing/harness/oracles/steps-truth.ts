@@ -77,6 +77,8 @@ export class StepsTruth {
   /** The journal records for commands, and for requests that encountered a lock. */
   readonly commands: JournalRecord[] = [];
   readonly meetings: JournalRecord[] = [];
+  /** The client of each plain write, by start timestamp. */
+  readonly writers = new Map<number, string>();
   readonly #marks = new Map<number | null, Pick<Call, 'mark' | 'action'>>();
   readonly #clients = new Map<string, ClientState>();
   readonly #statements = new Map<number, OracleStatement>();
@@ -99,6 +101,8 @@ export class StepsTruth {
         this.deaths.push({ n, client: event.node });
       } else if (event.type === 'client/lock-met' || event.type === 'txn/lock-wait-started')
         this.meetings.push(record);
+      else if (event.type === 'client/autocommit-begun')
+        this.writers.set(event.startTs, record.id.node);
       else if (event.type.startsWith('client/')) this.#hear(record);
     }
     this.#read = this.records.length;

@@ -24,6 +24,7 @@ import { regionErrorWords } from '../../../projections/topics/clients/region-err
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../../tikv/raftstore/region.ts';
+import { isPlainTxnWrite } from '../../../projections/topics/transactions/plain-writes.ts';
 
 export interface RegionDescription {
   readonly id: RegionId;
@@ -188,7 +189,10 @@ function requestOf({ request }: Operation, attempt: CallAttempt): string {
     cas: t('Compare and swap {key}', { key }),
   };
   const generic = `${capital(attempt.type.replaceAll('-', ' '))} ${key}`;
-  return verbs[attempt.type.replace(/^(raw-)?(batch-)?/, '')] ?? generic;
+  const isPlainWrite = attempt.type === 'prewrite' && isPlainTxnWrite(request);
+  return (
+    verbs[isPlainWrite ? request.type : attempt.type.replace(/^(raw-)?(batch-)?/, '')] ?? generic
+  );
 }
 
 export const keyWord = (key: Bytes): string => (key === '' ? t('(start)') : shown(key));
