@@ -121,6 +121,14 @@ export const transactionLines = {
     const finder = finderName(site, event);
     const holder = txnName(site.world, event.lockTs);
     const key = shown(event.key);
+    if (plainWriteOf(site.world, event.lockTs) !== null) {
+      const parts = rich('{finder} has to wait until {holder} of {key} ends', {
+        finder,
+        holder,
+        key,
+      });
+      return operationLine(event.op, 'refused', parts);
+    }
     const parts = asksPrimary(site.world)
       ? rich("{finder} found {key} locked by {holder}, and asked {holder}'s primary, {primary}", {
           finder,
@@ -132,7 +140,9 @@ export const transactionLines = {
     return operationLine(event.op, 'refused', parts);
   },
   'client/lock-settled': (event, site) =>
-    operationLine(event.op, 'client', settledParts(site, event)),
+    plainWriteOf(site.world, event.lockTs) === null
+      ? operationLine(event.op, 'client', settledParts(site, event))
+      : null,
 
   'txn/prewritten': (event, { world, name: store }) => {
     // A plain write has the same lines as one on a raw key: its entry is committed, and its client gets the answer.
@@ -222,6 +232,16 @@ export const transactionLines = {
     return clientLine('conflict', parts);
   },
   'mvcc/read-blocked': ({ readTs, lockTs, key }, { world, name: store }) => {
+    const client = plainWriteOf(world, lockTs)?.client;
+    if (client !== undefined)
+      return clientLine(
+        'refused',
+        rich('{store} blocked a read: {client} is writing {key}', {
+          store,
+          client,
+          key: shown(key),
+        }),
+      );
     const parts = rich('{store} blocked a read at timestamp {ts}: {key} is locked by {holder}', {
       store,
       ts: tsWord(world, readTs),

@@ -10,6 +10,7 @@ import { stepAround } from '../../topics/clients/step-requests.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
 import { nameWord, txnName } from '../../topics/transactions/txn-words.ts';
 import { narrating, type Narration } from './narration.ts';
+import { plainWriteOf } from '../../topics/transactions/plain-writes.ts';
 
 const waitClause = (world: World, startTs: number, lockTs: number, key: string): string =>
   t('{txn} waits for {holder}’s lock on {key}', {
@@ -21,6 +22,16 @@ const waitClause = (world: World, startTs: number, lockTs: number, key: string):
 export function lockWait(world: World, txn: TrackedTxn): Narration {
   const { startTs } = txn;
   const { key = '', lockTs = 0 } = txn.waits ?? {};
+  const writer = plainWriteOf(world, lockTs)?.client;
+  if (writer !== undefined)
+    return narrating('lock-wait', 'wait', [{ type: 'met', startTs, key, holder: lockTs }])(
+      t('{txn} waits while {client} writes {key}.', {
+        txn: nameWord(txn.name),
+        client: writer,
+        key: shown(key),
+      }),
+      t('The write may belong to its snapshot, so it has to know how that write ends.'),
+    );
   const holder = txnOf(world, lockTs);
   const areReaders =
     stepAround(world, txn.lastOp)?.does === 'read' &&

@@ -16,6 +16,7 @@ import { clientStatus, isSettled } from '../../topics/clients/client-status.ts';
 import { leaderOf } from '../../topics/cluster/selectors.ts';
 import { lineText } from '../../topics/wording/line.ts';
 import { listRecord, newEventList } from '../events/event-list.ts';
+import { conflictOf, conflictReason } from '../../topics/transactions/conflict-words.ts';
 
 const stepOf = ({ world }: ClusterLab): string | undefined =>
   clientCard(world, 'c1', world.at).steps[0]?.words;
@@ -45,7 +46,7 @@ test('a write is one entry with its value, and nothing names a transaction', asy
     await lab.run(line);
     await lab.conductor.advance(lab.conductor.now + 400_000, look, 'window');
   }
-  expect([...tiles]).toEqual(['applied 100', 'memory 55', 'disk 55', 'committed 55']);
+  expect([...tiles]).toEqual(['applied 100', 'disk 55', 'committed 55']);
   expect([...labels].filter((label) => label !== null)).toEqual([
     'Timestamp?',
     'Timestamp',
@@ -67,7 +68,7 @@ test('a write is one entry with its value, and nothing names a transaction', asy
 
 test('without PD, a write needs a timestamp, but a get works', async () => {
   const { lab, hear, problems } = await listener(2);
-  await runAll(lab, ['kill pd', 'config set client.max-backoff 1s']);
+  await runAll(lab, ['kill pd']);
   expect((await hear(['get ann'])).at(-1)?.what).toBe('c1 read ann = 100.');
   expect(await lab.run('try write')).toMatchObject({
     reason: 'A write needs a timestamp from PD, which is not running.',
@@ -75,7 +76,7 @@ test('without PD, a write needs a timestamp, but a get works', async () => {
   const [first] = await hear(['put ann 5', 'wait 200ms'], () => true);
   expect(narrationText(first)).toMatch(/^The write needs a timestamp\. \/ PD is down\./);
   expect(stepOf(lab)).toBe('Needs a timestamp');
-  expect(narrationText((await hear([])).at(-1))).toMatch(
+  expect(narrationText((await hear(['wait 25s'])).at(-1))).toMatch(
     /^c1 could not write ann = 5\. \/ It gave up .* A write needs a timestamp from PD\.$/,
   );
   expect(stepOf(lab)).toBe('Got no timestamp');
@@ -126,6 +127,17 @@ test('the table of steps shows who wrote, and its verdict allows for the write',
     'c1 wrote ann = 3',
     'c1 wrote ann = 5',
   ]);
-  expect(JSON.stringify(rows)).toContain('c1’s write changed ann');
+  expect(conflictReason(lab.world, conflictOf(lab.world.clients['c2']!.ended.at(-1)!))).toContain(
+    'c1’s write changed ann',
+  );
   expect(verdict).toMatchObject({ type: 'unjudged', why: 'plain' });
+});
+
+test('a reader waits for a write that is in progress, and is not said to meet a lock', async () => {
+  const { lab, hear, problems } = await listener(2);
+  await runAll(lab, ['join c2', 'c2: get ann', 'wait 1s', 'put ann 5', 'wait 60ms', 'c2: begin']);
+  const headlines = await hear(['c2: get ann']);
+  expect(headlines.map(({ what }) => what)).toContain('A waits while c1 writes ann.');
+  expect(JSON.stringify(tableOf(lab).rows)).toContain('waited for c1’s write');
+  expect(problems).toEqual([]);
 });

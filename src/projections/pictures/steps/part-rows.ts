@@ -12,6 +12,7 @@ import { tsWord, txnName } from '../../topics/transactions/txn-words.ts';
 import type { StepContext } from './read-rows.ts';
 import { newRow, type KeyLink, type StepsRow } from './row.ts';
 import { shortList } from './step-words.ts';
+import { plainWriteOf } from '../../topics/transactions/plain-writes.ts';
 
 type Group = readonly [StepPart, ...StepPart[]];
 
@@ -25,6 +26,8 @@ export function partRows(context: StepContext): StepsRow[] {
     );
     if (part.type === 'met' ? isRefused : part.type === 'asked' && part.status === 'alive')
       continue;
+    // A plain write has no lock and no primary, so the step is only shown to wait for it.
+    if (part.type === 'asked' && plainWriteOf(context.world, part.lockTs) !== null) continue;
     const last = groups.at(-1);
     if (last?.[0].type === part.type && last[0].at === part.at && last[0].lockTs === part.lockTs)
       last.push(part);
@@ -89,7 +92,8 @@ function partWords(context: StepContext, group: Group): Partial<StepsRow> {
       };
     case 'met': {
       const answer = step.parts.find((each) => each.type === 'asked' && each.lockTs === lockTs);
-      const waits = answer?.type !== 'asked' || answer.status === 'alive';
+      const isPlain = plainWriteOf(world, lockTs) !== null;
+      const waits = isPlain || answer?.type !== 'asked' || answer.status === 'alive';
       const isReader = step.does !== 'commit' && step.value === undefined;
       const hasMovedOn = step.parts.some(
         ({ n, key, type }) => n > part.n && key === part.key && type !== 'asked',
@@ -104,7 +108,7 @@ function partWords(context: StepContext, group: Group): Partial<StepsRow> {
             })
           : t('meets {holder}’s lock', { holder }),
         tone: 'lock',
-        links: links(waits ? 'wait' : 'met'),
+        links: isPlain ? [] : links(waits ? 'wait' : 'met'),
       };
     }
     case 'asked': {
