@@ -121,12 +121,9 @@ export const transactionLines = {
     const finder = finderName(site, event);
     const holder = txnName(site.world, event.lockTs);
     const key = shown(event.key);
-    if (plainWriteOf(site.world, event.lockTs) !== null) {
-      const parts = rich('{finder} has to wait until {holder} of {key} ends', {
-        finder,
-        holder,
-        key,
-      });
+    const client = plainWriteOf(site.world, event.lockTs)?.client;
+    if (client !== undefined) {
+      const parts = rich('{finder} found that {client} was writing {key}', { finder, client, key });
       return operationLine(event.op, 'refused', parts);
     }
     const parts = asksPrimary(site.world)
@@ -232,16 +229,6 @@ export const transactionLines = {
     return clientLine('conflict', parts);
   },
   'mvcc/read-blocked': ({ readTs, lockTs, key }, { world, name: store }) => {
-    const client = plainWriteOf(world, lockTs)?.client;
-    if (client !== undefined)
-      return clientLine(
-        'refused',
-        rich('{store} blocked a read: {client} is writing {key}', {
-          store,
-          client,
-          key: shown(key),
-        }),
-      );
     const parts = rich('{store} blocked a read at timestamp {ts}: {key} is locked by {holder}', {
       store,
       ts: tsWord(world, readTs),

@@ -25,7 +25,7 @@ export function lockWait(world: World, txn: TrackedTxn): Narration {
   const writer = plainWriteOf(world, lockTs)?.client;
   if (writer !== undefined)
     return narrating('lock-wait', 'wait', [{ type: 'met', startTs, key, holder: lockTs }])(
-      t('{txn} waits while {client} writes {key}.', {
+      t('{txn} waits for {client}’s write of {key}.', {
         txn: nameWord(txn.name),
         client: writer,
         key: shown(key),

@@ -94,6 +94,7 @@ test('every other action is narrated to completion', async () => {
   await runAll(session.lab, ['load append 10/s for 10s', 'wait 25s']);
   expect(await story('try store', 'joined( moving)+ filled')).toMatch(/^S5 now keeps/);
   await story('kill s1', 'leader-out electing taken-over');
+  await runAll(session.lab, ['put a 1 --raw', 'wait 1s']);
   await story('restart s1', '(returning )+back');
 });
 

@@ -99,7 +99,7 @@ test('tiles stay accurate for batches, swaps, deleted ranges and long values, th
   }
 });
 
-test.each([1, 2, 3])(
+test.each([1, 2, 3].slice(0, sampled(1, 3)))(
   'tiles stay accurate for plain writes on transactional keys under faults (seed %i)',
   async (seed) => {
     const lab = await txnLabOf(seed);

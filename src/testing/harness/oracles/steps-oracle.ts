@@ -216,7 +216,11 @@ function checkStatement(
       continue;
     if ('op' in event ? calls.some(({ op }) => op === event.op) : event.startTs === txn.startTs)
       claim(
-        lines.some(({ key, lockTs }) => key === event.key && lockTs === event.lockTs),
+        truth.writers.has(Number(event.lockTs))
+          ? rows.some(({ note }) =>
+              note?.endsWith(`${truth.writers.get(Number(event.lockTs))}’s write`),
+            )
+          : lines.some(({ key, lockTs }) => key === event.key && lockTs === event.lockTs),
         'a meeting has no row',
         event,
       );

@@ -135,9 +135,9 @@ test('the table of steps shows who wrote, and its verdict allows for the write',
 
 test('a reader waits for a write that is in progress, and is not said to meet a lock', async () => {
   const { lab, hear, problems } = await listener(2);
-  await runAll(lab, ['join c2', 'c2: get ann', 'wait 1s', 'put ann 5', 'wait 60ms', 'c2: begin']);
+  await runAll(lab, ['join c2', 'c2: get ann', 'wait 1s', 'put ann 5', 'wait 20ms', 'c2: begin']);
   const headlines = await hear(['c2: get ann']);
-  expect(headlines.map(({ what }) => what)).toContain('A waits while c1 writes ann.');
+  expect(headlines.map(({ what }) => what)).toContain('A waits for c1’s write of ann.');
   expect(JSON.stringify(tableOf(lab).rows)).toContain('waited for c1’s write');
   expect(problems).toEqual([]);
 });
