@@ -101,6 +101,13 @@ test('Majority does not show a put’s value after a transaction has changed it'
   expect(textsOf('majority')[1]).toContain('S1: leader, ann = 1.');
 });
 
+test('Race shows the values that plain writes gave a key before and during its round', async () => {
+  const textsOf = await textsOfBothKinds(
+    'c2: begin; c2: put ann 7; wait 1s; put ann 2; wait 1s; c2: commit; wait 1s; put ann 3; wait 1s',
+  );
+  expect(textsOf('race')[1]).toMatch(/At 0\.00 s, ann = 1\. At 1\.\d+ s, ann = 2\.$/);
+});
+
 test('Freshness gives the value that a stale read got', async () => {
   const [verdict] = await textAfter(
     'freshness',

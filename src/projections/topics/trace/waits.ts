@@ -15,6 +15,7 @@ import type { SpanCost, SpanFacts, TraceSpan, WaitReason } from './trace.ts';
 import { stateAt } from '../raft/past-state.ts';
 import { isLeading } from '../cluster/replica-state.ts';
 import { needsNoLeader, type SendRecord } from '../journal/calls.ts';
+import { plainWriteOf } from '../transactions/plain-writes.ts';
 
 /** A span on an operation's critical path, with the details that are needed to assign it to a longer wait. */
 export interface PathRow {
@@ -277,7 +278,10 @@ function withLocks(query: Query, rows: readonly PathRow[]): TraceSpan[] {
     if (lock === undefined || run.length === 1) return spans;
     return groupOf(spans, {
       kind: 'retries',
-      label: t('Retries: {key} is locked', { key: shown(lock.key) }),
+      label:
+        plainWriteOf(query.world, lock.startTs) === null
+          ? t('Retries: {key} is locked', { key: shown(lock.key) })
+          : t('Retries: {key} is being written', { key: shown(lock.key) }),
       where: t('held by {txn}', { txn: txnName(query.world, lock.startTs) }),
       facts: { lock },
     });

@@ -71,6 +71,16 @@ test('a write that waited for a lock blames the lock, and not its own restart', 
   expect(text).toContain('S1 rejected c1’s write of ann: transaction A held the lock.');
 });
 
+test('a read that arrives while a write is replicated waits for that write', async () => {
+  const { lab } = await after(
+    'hold MsgAppend; put ann 2; wait 300ms; c2: get ann; wait 700ms; release all; wait 1s',
+  );
+  const text = await textOf(lab, 'why op 3');
+  expect(text).toMatch(/c2 waited [\d.]+ s for c1’s write of ann/);
+  expect(text).toContain('The leader held ann in memory while it replicated c1’s write.');
+  expect(await textOf(lab, 'trace op 3')).toContain('Retries: ann is being written');
+});
+
 test('a transaction’s conflict leads to the write that came first', async () => {
   const { lab } = await after(
     'c2: begin; c2: put ann 7; wait 1s; put ann 2; wait 1s; c2: commit; wait 1s',

@@ -12,6 +12,7 @@ import { asSentence } from '../../../topics/wording/line.ts';
 import type { LeaderGap } from '../replicas/leader-gaps.ts';
 import type { PathSegment } from './path-segments.ts';
 import { deliveryOf, type SendRecord } from '../../../topics/journal/calls.ts';
+import { plainWriteOf } from '../../../topics/transactions/plain-writes.ts';
 
 export const regionWords = ({ world }: Query, region: RegionId): string =>
   hasManyRegions(world) ? t('Region {region}', { region }) : t('the Region');
@@ -78,11 +79,14 @@ export function delayEffect({ world }: Query, segment: PathSegment, time: string
       node,
     });
   const name = facts.lock === undefined ? node : shown(facts.lock.key);
+  const plain = facts.lock && plainWriteOf(world, facts.lock.startTs);
+  const write =
+    plain && t('{client}’s write of {key}', { client: nameIn(world, plain.client), key: name });
   return t('{client} {isOver, select, true {waited} other {has waited}} {time} for {awaited}', {
     client,
     isOver: !isOpen,
     time,
-    awaited: AWAITED[cost]?.(name) ?? awaitedWords(cost as WaitReason),
+    awaited: write ?? AWAITED[cost]?.(name) ?? awaitedWords(cost as WaitReason),
   });
 }
 

@@ -20,6 +20,8 @@ import { seenBy } from '../../../topics/attempts/accesses.ts';
 import { txnHistoryOf } from '../../../topics/attempts/attempts.ts';
 import { conflictCause, type ConflictCause } from '../../../topics/transactions/conflict-words.ts';
 import { conflictOf } from '../../../topics/attempts/steps.ts';
+import { plainWriteOf } from '../../../topics/transactions/plain-writes.ts';
+import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
 
 export interface RaceAttempt extends Readonly<TxnAttempt> {
   /** What the figure's summary calls this attempt: the client's name in a lesson, and the transaction's name otherwise. */
@@ -126,9 +128,10 @@ function roundOf(run: FigureRun, options: FigureOptions, group: Group): AttemptR
     .map((each) => raceAttemptOf(world, each, options));
   const from = attempts[0]?.from ?? now;
   const span = { from, limit: group.limit, now, options };
-  const keys = keysShown(world, attempts, group.setup, options).map((key) =>
-    keyLane(world, key, span),
-  );
+  const keys = keysShown(world, attempts, group.setup, options).map((key) => ({
+    key,
+    locks: locksOn(world, key, span),
+  }));
   const during = records.slice(
     countWhile(records, ({ at }) => at < from),
     countWhile(records, ({ at }) => at < group.limit),
@@ -142,7 +145,9 @@ function roundOf(run: FigureRun, options: FigureOptions, group: Group): AttemptR
     ...keys.flatMap(({ locks }) => locks.map(({ to }) => to)),
   ];
   const to = Math.max(from, ...ends.map((end) => end ?? Math.min(now, group.limit)));
-  return { from, to, isGoingOn: ends.includes(null) && to === now, attempts, clients, keys };
+  const lanes = keys.map((lane) => ({ ...lane, values: valuesOf(run, lane.key, span, to) }));
+  const isGoingOn = ends.includes(null) && to === now;
+  return { from, to, isGoingOn, attempts, clients, keys: lanes };
 }
 
 function raceAttemptOf(
@@ -215,7 +220,7 @@ function clientsShown(world: World, attempts: readonly RaceAttempt[]): NodeId[] 
 function clientLane(
   client: NodeId,
   records: readonly JournalRecord[],
-  keys: readonly KeyLane[],
+  keys: readonly Pick<KeyLane, 'locks'>[],
 ): Omit<ClientLane, 'txn'> {
   let diedAt: Micros | null = null;
   const losses: ClientLane['losses'][number][] = [];
@@ -247,11 +252,15 @@ interface Span {
   readonly options: FigureOptions;
 }
 
-function keyLane(world: World, key: Bytes, { from, limit, now, options }: Span): KeyLane {
-  const rows = world.transactions.list.flatMap((txn) =>
+const rowsOf = (world: World, key: Bytes) =>
+  world.transactions.list.flatMap((txn) =>
     txn.keys.filter((row) => row.key === key).map((row) => ({ txn, row })),
   );
-  const lockSpans = rows.flatMap(({ txn, row }) => locksIn(row).map((span) => ({ txn, ...span })));
+
+function locksOn(world: World, key: Bytes, { from, limit, now, options }: Span): LaneLock[] {
+  const lockSpans = rowsOf(world, key).flatMap(({ txn, row }) =>
+    locksIn(row).map((span) => ({ txn, ...span })),
+  );
   const locks = lockSpans.flatMap(({ txn, lockedAt, endedAt, expiresAt }): LaneLock[] => {
     if (isSetup(txn) || lockedAt >= limit || (endedAt ?? Infinity) <= from) return [];
     const isExpired =
@@ -260,19 +269,43 @@ function keyLane(world: World, key: Bytes, { from, limit, now, options }: Span):
     const isPrimary = primary === key;
     return [{ client, holder, startTs, from: lockedAt, to: endedAt, isPrimary, isExpired }];
   });
+  return locks.toSorted((a, b) => a.from - b.from);
+}
+
+/** Returns the values that plain writes gave a key, each at the time when the first replica applied it. */
+function plainValuesOf({ world, records }: FigureRun, key: Bytes): KeyChange[] {
+  const changes = new Map<PlainTs, KeyChange>();
+  for (const { at, event } of records) {
+    if (event.type !== 'mvcc/write-written' || !event.isAutocommit || event.key !== key) continue;
+    const { startTs, writeType, shortValue } = event;
+    const value = writeType === 'Put' ? (shortValue ?? plainWriteOf(world, startTs)?.value) : null;
+    if (value !== undefined && !changes.has(startTs)) changes.set(startTs, { at, value });
+  }
+  return [...changes.values()];
+}
+
+function valuesOf(run: FigureRun, key: Bytes, { from, limit }: Span, to: Micros): KeyValue[] {
   let values: KeyValue[] = [];
-  const ends = rows.flatMap(({ txn, row }) => endOf(txn, row)).toSorted((a, b) => a.at - b.at);
+  const ends = [
+    ...rowsOf(run.world, key).flatMap(({ txn, row }) => endOf(txn, row)),
+    ...plainValuesOf(run, key).filter(({ at }) => at <= to),
+  ].toSorted((a, b) => a.at - b.at);
   for (const { at, value } of ends.filter((each) => each.at < limit)) {
     const before = values.at(-1);
     if (value !== undefined && at <= from) values = [{ at: from, value, isKept: false }];
     else if (value !== undefined) values.push({ at, value, isKept: false });
     else if (before !== undefined && at > from) values.push({ ...before, at, isKept: true });
   }
-  return { key, locks: locks.toSorted((a, b) => a.from - b.from), values };
+  return values;
+}
+
+interface KeyChange {
+  readonly at: Micros;
+  readonly value?: Bytes | null;
 }
 
 /** Returns the value that a transaction left on a key. The value is absent if the write was rolled back. */
-function endOf(txn: TrackedTxn, row: TxnKey): { at: Micros; value?: Bytes | null }[] {
+function endOf(txn: TrackedTxn, row: TxnKey): KeyChange[] {
   const write = txn.buffer.find(([key]) => key === row.key);
   if (write === undefined || row.endedAt === null) return [];
   if (row.end === 'committed')
