@@ -85,7 +85,7 @@ test.each([
   ['op(1).ok', 'op(1).ok ==', 'script[1] (writes).expect[0]', 'incomplete'],
   ['do: put ann 43', 'do: pot ann 43', 'script[1] (writes).do[0]', 'Did you mean `put`?'],
   ['do: put ann 43', 'do: kill s9', 'script[1] (writes).do[0]', 'There is no store s9'],
-  ['do: put ann 43', 'do: wait 5s', 'script[1] (writes).do[0]', 'only `until` moves time'],
+  ['do: put ann 43', 'do: wait 5s', 'script[1] (writes).do[0]', 'lines cannot move time'],
   ['do: put ann 43', 'do: help', 'script[1] (writes).do[0]', 'Remove it'],
   ['do: put ann 43', 'ask: { q: Who? }', 'script[1] (writes).ask', 'question'],
   ['do: put ann 43', 'checkpoint: here', 'script[1] (writes).checkpoint', 'not supported'],

@@ -53,7 +53,7 @@ async function chooseInPalette(demo: Demo, name: string): Promise<void> {
 
 export const EXPLAINING_SCREENSHOTS: Readonly<Record<string, ScreenshotScript>> = {
   rule: async (demo) => {
-    await demo.open('?bench&seed=2&present=0', EXACT);
+    await demo.open('?bench&seed=2&api=raw&present=0', EXACT);
     for (const line of REFUSED_VOTE) await demo.run(line);
     await demo.loom.locator('main [data-message^="s1#"]').last().click();
     await demo.loom.getByRole('button', { name: 'Why?' }).click();

@@ -3,7 +3,7 @@
 import type { ViewName } from '../../projections/pictures/views/names.ts';
 import { EXACT, inLesson, onBench, type ScreenshotScript, SETTLE } from './setups.ts';
 
-const RAW_KEYS = [SETTLE, 'put ann 100', SETTLE, 'put bob 70', SETTLE];
+const RAW_KEYS = [SETTLE, 'put ann 100 --raw', SETTLE, 'put bob 70', SETTLE];
 const ACCOUNTS = [
   SETTLE,
   'begin',

@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';
+import { pageDialect } from '../../lab/dialects.ts';
 import { runOpening } from '../../lab/sample-data/sample-writes.ts';
 import { replayedLab } from '../../lab/in-memory/memory-histories.ts';
 import { startInMemory } from '../../lab/in-memory/in-memory.ts';
@@ -18,19 +19,30 @@ import { labOf, labOfRecording, runAll } from '../../testing/harness/drivers/lab
 import { firstVisit, undoNewest } from '../../testing/harness/drivers/new-user.ts';
 import { FIRST_STALE_SEED, whyRun } from '../../testing/harness/drivers/why-runs.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { demoFromRun } from './demo-from-run.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 /** Starts the cluster that the page would open at this address. */
-async function labAt(address: string, edition = NEWEST_EDITION): Promise<ClusterLab> {
+async function labAt(
+  address: string,
+  edition = NEWEST_EDITION,
+  api?: KeySpace,
+): Promise<ClusterLab> {
+  const dialect = pageDialect(edition, api);
   const link = readLink(address);
-  if (link.ok) return replayedLab(link.moment.recording, { loom: 'test', build: 'test' });
+  if (link.ok) return replayedLab(link.moment.recording, { loom: 'test', build: 'test', dialect });
   const pairs = [...new URLSearchParams(address)].map(([name, text]) => [
     name,
     JSON.parse(text || 'true'),
   ]);
   const { bench, seed, stores, clients, ...settings } = Object.fromEntries(pairs);
-  const lab = await startInMemory({ seed, edition, cluster: { stores, clients, settings } });
+  const lab = await startInMemory({
+    seed,
+    edition,
+    dialect,
+    cluster: { stores, clients, settings },
+  });
   await runOpening(lab.conductor, bench ? 'empty' : 'samples', lab.dialect);
   return lab;
 }
@@ -44,8 +56,8 @@ async function exportAndVerify(original: ClusterLab) {
   if (!made.ok) expect.fail(made.reason);
   let lab!: ClusterLab;
   const demo = {
-    open: async (address: string, { edition }: { edition: number }) =>
-      (lab = await labAt(address, edition)).conductor.goLive(edition),
+    open: async (address: string, { edition, api }: { edition: number; api: KeySpace }) =>
+      (lab = await labAt(address, edition, api)).conductor.goLive(edition),
     run: (line: string) => runAll(lab, [line]),
     wait: (time: string) => runAll(lab, [`wait ${time}`]),
     view: () => undefined,
@@ -114,6 +126,7 @@ test('the first screen’s actions are exported whole, so their setup stays hidd
   const demo = await exportAndVerify(lab);
   expect(demo.lab.export()).toBe(lab.export());
   expect(demo.text.match(/demo\.run/g)).toHaveLength(6);
+  expect(demo.text).toContain("api: 'txn'");
 });
 
 test('odd keys stay text', async () => {
@@ -190,10 +203,10 @@ test('a start that URL parameters cannot express is exported as a link that skip
 test('a demo names its edition, and is a link up to an upgrade', async () => {
   const file = new URL('../../testing/testdata/820c564/raft-faults.json', import.meta.url);
   const lab = await labOfRecording(readFileSync(file, 'utf8'));
-  expect((await exportAndVerify(lab)).text).toMatch(/edition: 1 .*demo.wait/s);
+  expect((await exportAndVerify(lab)).text).toMatch(/edition: 1, api: 'raw' .*demo.wait/s);
   lab.conductor.goLive(3);
   await runAll(lab, ['wait 1s', 'put new 1', 'wait 1s']);
-  expect((await exportAndVerify(lab)).text).toMatch(/#m=.*edition: 3 .*'put new 1'/s);
+  expect((await exportAndVerify(lab)).text).toMatch(/#m=.*edition: 3, .*'put new 1'/s);
 });
 
 test('no demo is made for another hash, or with a link that Loom would not read', async () => {

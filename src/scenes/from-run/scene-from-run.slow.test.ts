@@ -2,9 +2,12 @@
 
 // @ci
 import { expect, test } from 'vitest';
+import { pageDialect } from '../../lab/dialects.ts';
 import type { ClusterLab } from '../../lab/lab.ts';
+import { runOpening } from '../../lab/sample-data/sample-writes.ts';
 import { replicaKey } from '../../projections/pictures/cluster/replica-keys.ts';
 import { replicasOn } from '../../projections/pictures/cluster/rows.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { firstVisit } from '../../testing/harness/drivers/new-user.ts';
 import { failuresOf } from '../check-scene.ts';
 import { playScene } from '../play-scene.ts';
@@ -70,6 +73,32 @@ test('a transfer’s outcome is reported once, even if another action has replac
   if (!made.ok) throw new Error(made.reason);
   const text = writeSceneText(made.scene);
   expect(text.match(/c1\s+moved\s+30/g) ?? [], text).toHaveLength(1);
+});
+
+async function lessonOf(lab: ClusterLab, lines: readonly string[]) {
+  for (const line of lines) await runAll(lab, [line, 'wait 2s']);
+  const made = await sceneFromRun(lab.conductor.recording(), NAMED);
+  if (!made.ok) throw new Error(made.reason);
+  expect(made.warnings).toEqual([]);
+  return made.scene;
+}
+
+test('a lesson states its keys and its timing, and flags only the other kind', async () => {
+  const lines = ['put ann 1', 'get ann', 'put raw 1 --raw', 'delete bob'];
+  const scene = await lessonOf(await firstVisit(5), lines);
+  expect(scene).toMatchObject({ format: 'loom/2', api: 'txn', manualTime: true });
+  expect(scene.script.flatMap((step) => step.do)).toEqual(lines);
+  expect(writeSceneText(scene)).not.toMatch(/commit|transaction|lock/i);
+  const raw = await lessonOf(await labAfter(['wait 3s']), ['put a 1']);
+  expect([raw.api, raw.script.at(-1)?.do]).toEqual(['raw', ['put a 1']]);
+});
+
+test('a stored cluster whose raw samples convert is saved in loom/1', async () => {
+  const lab = await labOf(5);
+  await runOpening(lab.conductor, 'samples', lab.dialect);
+  lab.dialect = pageDialect();
+  const scene = await lessonOf(lab, ['put ann 90', 'try move', 'try write', 'get ann']);
+  expect(scene.format).toBe('loom/1');
 });
 
 test('a lesson can end at a past moment, and reports each action that it works on', async () => {
