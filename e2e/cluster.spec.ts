@@ -87,7 +87,7 @@ for (const screen of ['bench', 'present'])
   }) => {
     await page.setViewportSize({ width: 1280, height: 720 });
     await openStopped(page, `?${screen}&seed=7&host=one&storage=memory`);
-    await runAll(page, ['stop', 'wait 4s', 'batch-put ann 100 bob 70 joe 30', 'wait 3s']);
+    await runAll(page, ['stop', 'wait 4s', 'put ann 100', 'put bob 70', 'put joe 30', 'wait 3s']);
     await expect(page.locator('.key-tile')).toHaveCount(9);
     const counts = await page.locator('body').evaluateHandle((body) => {
       const seen = new Set<number>();

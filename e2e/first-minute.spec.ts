@@ -47,7 +47,7 @@ for (const [device, viewport] of [
     await expect(button(page, 'Two at once')).toBeInViewport({ ratio: 1 });
   });
 
-test('a program can read the raw key ann, a reload keeps the tour’s step, and Start over can be undone', async ({
+test('a program can read the key ann, a reload keeps the tour’s step, and Start over can be undone', async ({
   page,
 }) => {
   const readsAnn = async () =>

@@ -502,7 +502,7 @@ test('a cluster created after the bank defaults to put instead of move', async (
 test('a key’s toolbar keeps the key raw or transactional when writing it, even if it is long and binary', async ({
   page,
 }) => {
-  await openTableCluster(page);
+  await openTableCluster(page, '&api=raw');
   const key = `'\\x00\\xff${'k'.repeat(70)} '`;
   for (const line of [`put ${key} 1`, 'begin', `put ${key} 50`, 'put zoe 5', 'commit', 'wait 2s'])
     await run(page, line);
@@ -510,7 +510,7 @@ test('a key’s toolbar keeps the key raw or transactional when writing it, even
   const row = (space: string) => page.locator(`.keys-row[data-key*="kkk"][data-space="${space}"]`);
   for (const [space, action, field, lines] of [
     ['raw', 'Write', 'value', [`put ${key} 7`]],
-    ['txn', 'Write', 'value', ['begin', `txn-put ${key} 7`, 'commit']],
+    ['txn', 'Write', 'value', [`put ${key} 7 --txn`]],
     ['txn', 'Move money', 'amount', [`move 7 ${key} zoe`]],
   ] as const) {
     const before = (await commands(page)).length;

@@ -145,7 +145,7 @@ test('the Keys view works in the workbench and in the lessons about keys', async
 test('no view shows a raw control byte, and Split here uses the whole key @ci', async ({
   page,
 }) => {
-  await openStopped(page, '?seed=7&host=one&storage=memory');
+  await openStopped(page, '?seed=7&host=one&storage=memory&api=raw');
   const stem = String.raw`k\x01`.repeat(6);
   const run = (...lines: string[]): Promise<void> =>
     page.evaluate(async (all) => {

@@ -85,7 +85,7 @@ test(`${MANY} Regions are emptied and merge down to a few under load, across a r
   test.setTimeout(600_000);
   const keys = Array.from({ length: MANY }, (_, i) => `k${String(i).padStart(3, '0')}`);
   const kept = keys.filter((_, i) => i % 30 === 0);
-  await openStopped(page, '?seed=7&host=one&clients=2');
+  await openStopped(page, '?seed=7&host=one&clients=2&api=raw');
   await hidePaint(page);
   await until(page, 'leader() != null');
   for (const line of [

@@ -2,10 +2,10 @@
 // duplicated.
 
 import { fromBar, fromClusterMenu, nodeOf, story } from './support/bench.ts';
-import { openStopped } from './support/live-page.ts';
+import { complete, openStopped } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
 
-test('a sample key is not duplicated by a split, the form or the palette', async ({ page }) => {
+test('a key is not duplicated by a split, the form or the palette', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   const run = (...lines: string[]): Promise<void> =>
     page.evaluate(async (all) => {
@@ -37,13 +37,24 @@ test('a sample key is not duplicated by a split, the form or the palette', async
     await page.getByRole('dialog').getByRole('combobox').fill(line);
   };
   await type('put ann 61');
-  await page.getByRole('option', { name: /^try put ann 61/ }).click();
+  await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog')).toBeHidden();
   await run('wait 3s');
   await expect(anns).toHaveText([/61/, /61/, /100/]);
-  await type('put ann 7');
+  await type('put ann 7 --raw');
+  await expect(page.getByRole('option').first()).toContainText('would make a second ann');
+});
+
+test('New cluster makes a RawKV cluster, chosen with the keyboard', async ({ page }) => {
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  await fromClusterMenu(page, 'New cluster');
+  const dialog = page.getByRole('dialog', { name: 'New cluster' });
+  await expect(dialog.getByRole('radio', { name: 'TxnKV' })).toBeChecked();
+  await dialog.getByRole('radio', { name: 'TxnKV' }).press('ArrowRight');
+  await expect(dialog.getByRole('radio', { name: 'RawKV' })).toBeChecked();
   await page.keyboard.press('Enter');
-  await expect(page.getByText(/You probably meant the line `?try put ann 7/).first()).toBeVisible();
-  await run('wait 3s');
-  await expect(page.getByText('Raw keys', { exact: true })).toBeVisible();
+  await expect(dialog).toBeHidden();
+  await complete(page, 'put ann 43');
+  const read = await page.evaluate(() => window.lab.client.raw.get('ann'));
+  expect(read).toEqual({ ok: true, value: '43' });
 });

@@ -75,8 +75,9 @@ test('a write can be read back, and all of its records can be looked up @ci', as
   const newest = await page.evaluate((n) => window.lab.events(n), next - 5);
   expect(newest.records.map(({ n }) => n)).toEqual([5, 4, 3, 2, 1].map((back) => next - back));
   expect(await complete(page, 'get ann')).toMatchObject({ result: { value: '43' } });
+  // The client's calls mean what they say, and the page's ann is not a raw key.
   const read = await page.evaluate(() => window.lab.client.raw.get('ann'));
-  expect(read).toEqual({ ok: true, value: '43' });
+  expect(read).toEqual({ ok: true, value: null });
   await page.waitForFunction(() => window.lab.idle().then(({ idle }) => idle), null, {
     polling: 50,
   });

@@ -34,8 +34,8 @@ export interface TestedAction extends InputMethods {
 }
 
 /** Opens the test cluster, paused and with a leader. It uses one thread and in-memory disks, since neither is under test. */
-export async function openTableCluster(page: Page): Promise<void> {
-  await openStopped(page, `?seed=${START_CLUSTER.seed}&host=one&storage=memory`);
+export async function openTableCluster(page: Page, query = ''): Promise<void> {
+  await openStopped(page, `?seed=${START_CLUSTER.seed}&host=one&storage=memory${query}`);
   for (const line of START_CLUSTER.lines) await run(page, line);
 }
 

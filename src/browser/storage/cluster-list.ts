@@ -38,7 +38,7 @@ export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
   readonly starting?: true;
   /** Set if the cluster came from a link or file with a running traffic workload, which restarts after a reload. */
   readonly resumesTraffic?: true;
-  /** Set if the cluster was created behind another screen. Until it moves on from here, reopening it is not a power cut. */
+  /** Set if the cluster was opened behind another screen. Until it moves on from here, reopening it is not a power cut. */
   readonly unseenAt?: ParkedPosition;
 }
 

@@ -138,7 +138,7 @@ export class ClusterSwitcher {
     const entry =
       (id === null ? null : await this.#list?.get(id)) ?? (await recentOutsideTraffic(this.#list));
     await (entry === null ? this.#createOrFallBack(this.#first) : this.#open(entry));
-    if (entry === null && isUnseen) await this.histories.markUnseen();
+    if (isUnseen) await this.histories.markUnseen();
   }
 
   /** Opens the list of clusters. Returns null on success, or else the reason why storage is unavailable. */

@@ -66,7 +66,7 @@ export class HistoriesLoader {
     await this.loaded?.store(always).catch(() => undefined);
   }
 
-  /** Stores where the new cluster stands, so that reopening it there is not a power cut. A failure is harmless. */
+  /** Stores where the cluster stands, so that reopening it there is not a power cut. A failure is harmless. */
   async markUnseen(): Promise<void> {
     const entry = this.#open.entry();
     const { running } = this.#cluster;

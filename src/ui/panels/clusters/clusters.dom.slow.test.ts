@@ -121,6 +121,15 @@ test('Start over keeps the cluster’s shape and seed, and can be undone', async
   expect(page.text('Stores')).toContain('S2, down');
 });
 
+test('reloading a screen that hides the user’s cluster adds no further power cuts', async () => {
+  const bench = await openPage('?bench&seed=1');
+  await bench.run('wait 3s', 'put ann 1', 'wait 1s');
+  await bench.click('Course');
+  const page = await reload(await reload(await reload(bench)));
+  const recording = await page.lab.export();
+  expect(recording.match(/power-cut/g)).toHaveLength(1);
+});
+
 test('a reload is a power cut that keeps the histories, the pace, the view and the theme', async () => {
   const before = await openPage('?bench&seed=1');
   await before.run('wait 1s', 'back to 1500ms', 'kill s3');

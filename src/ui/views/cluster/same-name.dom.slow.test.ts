@@ -10,7 +10,7 @@ const spacesOf = (page: DomPage, tiles: string): (string | null)[] =>
   attributes(page, `.replica-card[data-mark=leader] ${tiles}`, 'data-space');
 
 test('a first prewrite gets its own row at once, and leaves no tile behind', async () => {
-  const page = await openView('regions', ...RAW, 'hold MsgAppendResponse');
+  const page = await openView('regions&api=raw', ...RAW, 'hold MsgAppendResponse');
   await page.run('begin', 'put ann 100', 'commit', 'wait 200ms');
   expect(spacesOf(page, '[data-key=ann]')).toEqual(['raw', 'txn']);
   expect.soft(page.text(page.css('.cluster-picture'))).toContain('Transactional keys');
@@ -20,7 +20,7 @@ test('a first prewrite gets its own row at once, and leaves no tile behind', asy
 });
 
 test('a highlight of the name marks the locked key, or else the one written last', async () => {
-  const page = await openView('regions', ...RAW, ...ACCOUNTS);
+  const page = await openView('regions&api=raw', ...RAW, ...ACCOUNTS);
   const marked = () => spacesOf(page, "[data-names~='key:ann']");
   expect(marked()).toEqual(['txn']);
 
