@@ -13,7 +13,13 @@ import {
   TRAFFIC_KEYS,
   TRAFFIC_PATHS,
 } from '../../tikv/client/load.ts';
-import type { ClientRequest, ReadPath, StalePath, TxnMode } from '../../tikv/client/request.ts';
+import {
+  isAutocommit,
+  type ClientRequest,
+  type ReadPath,
+  type StalePath,
+  type TxnMode,
+} from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import {
   AMOUNT_MAX,
@@ -175,8 +181,12 @@ const request = unionSpec<ClientRequest>(
   () => t('is not a request that a client knows'),
 );
 
-/** Prints a request without its client, as in `get a`. */
-export const printRequest = (req: ClientRequest): string => request.line(req, null);
+/** Prints a request without its client or its kind of key, as in `get a`. */
+export function printRequest(req: ClientRequest): string {
+  if (!isAutocommit(req)) return request.line(req, null);
+  const { space: _space, ...plain } = req;
+  return request.line(plain, null);
+}
 
 /** Matches the personal names that the `load names` workload uses as keys. */
 export const PERSON = /^[a-z]{1,16}\d{0,4}$/;
@@ -214,7 +224,7 @@ export const clientPrefix = (client: NodeId): string => (client === 'c1' ? '' : 
 export const clients: SpecTable<Command, Exclude<ClientsCommand['type'], 'outside'>> = {
   request: entry(
     { client: node, request: request.schema },
-    (command) => `${clientPrefix(command.client)}${printRequest(command.request)}`,
+    (command) => `${clientPrefix(command.client)}${request.line(command.request, null)}`,
   ),
   'continue-commit': entry(
     { client: node, toEnd: v.boolean() },

@@ -68,7 +68,10 @@ function resultWords(operation: Operation): string {
     case 'ok':
     case 'failed':
     case 'unknown': {
-      const served = servedWord(operation);
+      // A plain write checks its key with a read, but how that was served is not its result.
+      const { request } = operation;
+      const isWrite = request.type === 'put' || request.type === 'delete';
+      const served = isWrite ? null : servedWord(operation);
       const answer = `${answerWords(status.outcome, operation.setback)}${elsewhereWord(operation)}`;
       return served === null ? answer : t('{answer} ({served})', { answer, served });
     }
