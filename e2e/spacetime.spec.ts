@@ -113,7 +113,7 @@ test('the Messages view shows an event’s causal history @ci', async ({ page })
   await expect(item(/heartbeat/).first()).toBeAttached();
   await button('Heartbeats').click();
 
-  await run('restart s3', 'wait 2s', 'split m --txn', 'wait 2s', 'begin', 'put ann 1', 'put zoe 2');
+  await run('restart s3', 'wait 2s', 'split m', 'wait 2s', 'begin', 'put ann 1', 'put zoe 2');
   await run('commit', 'wait 1s', 'put b 4', 'wait 1s');
   await page.getByRole('combobox', { name: /diagram is about/ }).selectOption({ index: 1 });
   await expect(item(/prewrite (ann|zoe)/).first()).toBeAttached();
@@ -125,7 +125,7 @@ test('the Messages view shows an event’s causal history @ci', async ({ page })
     false,
   ]);
   expect(await save(/Perfetto/)).toMatch(/"name":"receive KvPrewrite.*\]\}\n$/s);
-  for (const [key, text] of Object.entries({ 1: 'S1', 2: 'S1', 3: 'ann @6', 4: 'zoe' })) {
+  for (const [key, text] of Object.entries({ 1: 'S1', 2: 'S1', 3: 'ann @7', 4: 'zoe' })) {
     await page.keyboard.press(`Alt+${key}`);
     expect(await savedSvg(key)).toContain(`>${text}<`);
   }

@@ -11,6 +11,7 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { QUIET_PD } from '../../../storm/run/quiet-pd.ts';
 import { CORRECTIONS } from '../../../tikv/node/all-rules.ts';
+import { forecastRecovery } from './recovery-forecast.ts';
 
 const RECOVER = 'unsafe remove-failed-stores s1,s2';
 const LOSE_MAJORITY = 'destroy s1; destroy s2; heal; wait 3500ms';
@@ -60,11 +61,12 @@ test.each([
 });
 
 test('a plain write on a transactional key is lost with its value', async () => {
-  const { run, read, forecast } = await cluster('txn');
+  const { lab, run, read, forecast } = await cluster('txn');
   await run(`cut s1 s3; put kim 2 --txn; wait 600ms; ${LOSE_MAJORITY}`);
   const lines = await forecast();
   expect(lines[0]).toBe('Recovery will lose one confirmed write.');
   expect(lines[2]).toMatch(/^ {2}kim = 2 will be lost\. It was confirmed to c1 at [\d.]+\ss\.$/);
+  expect(forecastRecovery(lab.world, [1, 2]).regions[0]?.txnReverts).toEqual([['kim', '1']]);
   await run(`${RECOVER}; wait 6s`);
   expect(await read('c2: get kim --txn')).toBe('c2 read kim = 1');
 });

@@ -13,6 +13,8 @@ import { isCatchingUp, storeAtRisk } from './recovery-risks.ts';
 import { recoveredRangesOf, type RecoveredRange } from './recovery-survivors.ts';
 import { forecastTransactions, type TxnForecast } from './recovery-transactions.ts';
 import { isAutocommit, spaceOfRequest } from '../../../tikv/client/request.ts';
+import { newestValue, versionsOn } from '../../state/mvcc.ts';
+import { versionsGap } from '../pd/ordered-map.ts';
 
 /** A key and its value. A null value is a delete. */
 type Write = readonly [key: Bytes, value: Bytes | null];
@@ -52,6 +54,8 @@ export interface RegionForecast {
   readonly unconfirmed: readonly Write[];
   /** The raw keys that will change, with the value that each goes back to. */
   readonly reverts: readonly Write[];
+  /** The same for the transactional keys that lose a plain write, if their values are certain. */
+  readonly txnReverts: readonly Write[];
   /** Plain writes in the survivor's log that were never confirmed, and will take effect. */
   readonly appearing: readonly Write[];
   /** True if `lost` may be incomplete, because some writes are too old to trace or came from an external program. */
@@ -161,6 +165,9 @@ function forecastRegion(
       .filter(({ by }) => by !== undefined && by.outcome?.status !== 'ok' && !willRetry(by))
       .map(({ key, value }) => [key, value]),
     reverts: [...reverts].toReversed(),
+    txnReverts: [
+      ...new Set(writes.flatMap(({ space, key }) => (space === 'txn' ? key : []))),
+    ].flatMap((key) => txnRevertOf(world, range, key)),
     appearing: [
       ...appearingIn(world, pending, reverts).filter(isInside),
       ...pending.flatMap(txnWritesIn).filter(([key]) => holds(range, 'txn', key)),
@@ -178,6 +185,25 @@ const willRetry = ({ request, outcome, abandoned }: Operation): boolean =>
 
 const txnWritesIn = (content: EntryContent): Write[] =>
   content.type === 'txn' && content.plain ? [[content.plain.key, content.plain.value]] : [];
+
+/** Returns the value that a transactional key goes back to, or nothing if a transaction or a gap leaves that open. */
+function txnRevertOf(world: World, { region, store, log }: RecoveredRange, key: Bytes): Write[] {
+  if (store === null) return [[key, null]];
+  const surviving = world.recovery.applied.filter(
+    (entry) =>
+      entry.content.type === 'txn' &&
+      entry.content.keys.includes(key) &&
+      !lacksWithin(region, log, entry),
+  );
+  const newest = surviving.at(-1);
+  const written = newest === undefined ? [] : txnWritesIn(newest.content);
+  if (written.length > 0) return written;
+  const isApplied =
+    newest?.region.id !== log?.region.id || (newest?.index ?? 0) <= (log?.applied ?? 0);
+  const versions = versionsOn(world.transactions, store, key);
+  if (!isApplied || versions?.lock || versionsGap(world) !== null) return [];
+  return [[key, versions && newestValue(versions)]];
+}
 
 /** Returns what an entry wrote outside any transaction. */
 export function plainWritesOf({ content, before }: AppliedEntry): PlainWrite[] {

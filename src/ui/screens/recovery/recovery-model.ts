@@ -238,7 +238,7 @@ function columnOf(
 }
 
 function outcomeOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string {
-  const { survivor, lost, unconfirmed, reverts, hasMore } = forecast;
+  const { survivor, lost, unconfirmed, reverts, txnReverts, hasMore } = forecast;
   const [first] = lost;
   if (survivor === null) return t('These keys start empty');
   if (forecast.atRiskOn !== null) return t('These keys may be lost');
@@ -262,8 +262,10 @@ function outcomeOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): st
     return t('At least {count, plural, one {# write is} other {# writes are}} lost', { count });
   if (lost.some(({ key }) => key !== first.key))
     return t('{count, plural, one {# write is} other {# writes are}} lost', { count });
-  if (first.space === 'txn') return t('{key} loses its newest value', { key: shown(first.key) });
-  const [, before = null] = reverts.find(([key]) => key === first.key) ?? [];
+  const revert = (first.space === 'raw' ? reverts : txnReverts).find(([key]) => key === first.key);
+  if (first.space === 'txn' && revert === undefined)
+    return t('{key} loses its newest value', { key: shown(first.key) });
+  const [, before = null] = revert ?? [];
   return before === null
     ? t('{key} disappears', { key: shown(first.key) })
     : t('{key} goes back to {before}', { key: shown(first.key), before: shown(before) });
