@@ -57,7 +57,7 @@ test('Why gives the reason for a slow write first, and its steps move the pictur
   const question = await why(page).getByRole('heading').innerText();
   const took = /\d\.\d\d/.exec(question)?.[0] ?? '';
   const bar = (await why(page).getByRole('img').getAttribute('aria-label')) ?? '';
-  expect(bar).toMatch(/waiting for a leader .*network/);
+  expect(bar).toMatch(/network .*waiting for a leader/);
   expect((totalMs([bar]) / 1000).toFixed(2)).toBe(took);
 
   await expect(steps(page)).toHaveCount(5);
@@ -104,7 +104,8 @@ test('a trace opens from Why, expands by keyboard, and plays a step in the clust
   const bar = (await tracePanel(page).getByRole('img').getAttribute('aria-label')) ?? '';
   expect(totalMs(await rows(page, 1).allInnerTexts())).toBe(totalMs([bar]));
 
-  for (const key of ['ArrowRight', 'Home', 'ArrowLeft']) await page.keyboard.press(key);
+  for (const key of ['ArrowDown', 'ArrowRight', 'Home', 'ArrowDown', 'ArrowLeft'])
+    await page.keyboard.press(key);
   await expect(rows(page, 2)).toHaveCount(0);
   for (const key of ['End', 'ArrowRight', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
   const selected = page.getByRole('treeitem', { selected: true });
