@@ -1,10 +1,12 @@
 // Prints the immediate effects of a script's commands as they happen, below the script line that advanced time.
-// It also says how a write ended, and when a store has caught up, which is the last effect of a repair.
+// It also says how each request ended, which Regions a split made, and when a store has caught up, which is the last
+// effect of a repair.
 
 import { Consequences } from '../projections/explanations/triggers/consequences.ts';
 import { listRecord, newEventList } from '../projections/explanations/events/event-list.ts';
 import { explanationOf, itemText } from '../projections/explanations/events/activity-words.ts';
 import { paragraph } from '../language/translate.ts';
+import { isLoadOp } from '../tikv/client/load-runner.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { withPlainSpaces } from './program.ts';
 import { clock } from '../projections/state/format.ts';
@@ -35,11 +37,11 @@ export class EffectPrinter {
   readonly #list = newEventList();
   readonly #numbers = new RecordNumbers();
   #tracked: TrackedCommand[] = [];
-  /** The line of each operation that is still open. */
+  /** The line of each operation whose end has not been printed. */
   readonly #sources = new Map<number, string>();
-  /** The ends of writes, which come too late to be among their first effects. */
-  readonly #ends: Effect[] = [];
-  /** Catch-ups before this record have been printed. */
+  /** The ends of requests, which can come too late to be among their first effects. */
+  readonly #ends = new Map<number, Effect>();
+  /** Splits and catch-ups before this record have been printed. */
   #printedUntil = 0;
 
   /** Call this before the record is applied to the cluster state, because event lines describe the state before the event. */
@@ -48,12 +50,11 @@ export class EffectPrinter {
     listRecord(this.#list, world, record);
     const { n, at, event } = record;
     if (event.type !== 'client/op-ended') return;
-    const source = this.#sources.get(event.op);
     const line = this.#list.lines.at(-1);
-    this.#sources.delete(event.op);
-    const isWrite = event.request.type === 'put' || event.request.type === 'delete';
-    if (isWrite && source !== undefined && line?.n === n)
-      this.#ends.push({ n, at, text: `${lineText(line)}  (${source})` });
+    // The line for a commit or rollback comes from the end of its transaction, which is the record before.
+    const first = ['commit', 'rollback', 'move'].includes(event.request.type) ? n - 1 : n;
+    if (line !== undefined && line.n >= first && !isLoadOp(event.op))
+      this.#ends.set(event.op, { n: line.n, at, text: lineText(line) });
   }
 
   /** Starts tracking this command's effects. */
@@ -71,15 +72,26 @@ export class EffectPrinter {
   /** Returns the new effects since the last call, in journal order. */
   news(lab: ClusterLab): string[] {
     const effects = this.#commandEffects(lab);
-    const ends = this.#ends.splice(0).filter(({ n }) => effects.every((each) => each.n !== n));
-    return [...effects, ...ends, ...this.#catchUps(lab)]
+    const ends = this.#takeEnds().filter(({ n }) => effects.every((each) => each.n !== n));
+    return [...effects, ...ends, ...this.#outcomes(lab)]
       .toSorted((a, b) => a.n - b.n)
       .map(({ at, text }) => `           ${clock(at)}  ${text}`);
   }
 
-  #catchUps({ world }: ClusterLab): Effect[] {
+  #takeEnds(): Effect[] {
+    const ends = [...this.#ends].flatMap(([op, end]) => {
+      const source = this.#sources.get(op);
+      this.#sources.delete(op);
+      return source === undefined ? [] : { ...end, text: `${end.text}  (${source})` };
+    });
+    this.#ends.clear();
+    return ends;
+  }
+
+  #outcomes({ world }: ClusterLab): Effect[] {
     const fresh = world.history.filter(
-      ({ type, record }) => type === 'caught-up' && record >= this.#printedUntil,
+      ({ type, record }) =>
+        (type === 'caught-up' || type === 'splits') && record >= this.#printedUntil,
     );
     this.#printedUntil = world.records;
     return fresh.map((item) => ({

@@ -115,7 +115,7 @@ test('a script that ends without an answer fails at that line', async () => {
 test('the history has plain operations on transactional keys, and says which it skipped', async () => {
   writeFileSync(file('h.loom'), 'put a 1\nput b 1\nbegin\nput b 2\ncommit\nget a\nget b\n');
   expect(await runCli('run', file('h.loom'), '--quiet', '--history', file('h.json'))).toBe(0);
-  expect(out).toMatch(/history 2 operations: linearizable\n {2}skipped 2 operations .*\(b\)/);
+  expect(out).toMatch(/history 2 operations: linearizable\n {2}.* skipped 2 operations.*\(b\)/);
   expect(JSON.parse(readFileSync(file('h.json'), 'utf8')).entries).toMatchObject([
     { operation: 'put', key: 'a', space: 'txn' },
     { operation: 'get', key: 'a', value: '1', space: 'txn' },

@@ -6,7 +6,7 @@ import { isTrue } from '../base/expression-interpreter.ts';
 import { WITHIN } from '../lab/conditions/goal.ts';
 import { readLine } from '../lab/console/console.ts';
 import { InOrder } from '../lab/script-runs/in-order.ts';
-import type { ConsoleNames } from '../lab/syntax/line-args.ts';
+import type { ConsoleNames } from '../lab/syntax/console-names.ts';
 import type { LineAction } from '../lab/verbs/verb.ts';
 import { notSettledWords } from '../projections/explanations/narrator/unsettled.ts';
 import { isSettled } from '../projections/topics/clients/client-status.ts';

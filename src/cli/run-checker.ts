@@ -19,7 +19,7 @@ function skippedLine(skipped: readonly OperationEntry[]): string {
   const keys = [...new Set(skipped.flatMap((entry) => ('to' in entry ? [] : shown(entry.key))))];
   const named = keys.length > KEYS_NAMED ? [...keys.slice(0, KEYS_NAMED), '…'] : keys;
   const names = named.length === 0 ? '' : ` (${named.join(', ')})`;
-  return `  skipped ${plural(skipped.length, 'operation')} on keys that a transaction or delete-range also writes${names}`;
+  return `  the linearizability check skipped ${plural(skipped.length, 'operation')}, because a transaction or delete-range also writes their keys${names}`;
 }
 
 /** Checks one journal, record by record. */
@@ -70,7 +70,7 @@ export class RunChecker {
     const linearizability = yield* checkLinearizableInSteps(entries, { fromEmpty });
     const operations = plural(entries.length, 'operation');
     const skipped = this.#operationHistory.skipped();
-    if (entries.length === 0 && skipped.length > 0) lines.push('history nothing to check');
+    if (entries.length === 0 && skipped.length > 0) lines.push('history no operations to check');
     else if (entries.length === 0)
       lines.push('history no reads or writes outside transactions, so there is nothing to check');
     else if (linearizability.verdict === 'violated')

@@ -14,6 +14,8 @@ export interface Meanings {
   readonly waits: boolean;
   /** Whether a script fails if it ends with a request that it waited for in vain. */
   readonly needsAnswers: boolean;
+  /** Whether a script without a `clients` line starts with the clients that its lines use. */
+  readonly countsClients: boolean;
 }
 
 export const MEANINGS = {
@@ -22,9 +24,10 @@ export const MEANINGS = {
     dialect: { api: 'raw', firstKind: 'raw', convertsSamples: true, readsNumbers: false },
     waits: false,
     needsAnswers: false,
+    countsClients: false,
   },
   /** Edition 7 and later, and lessons in `loom/2`. */
-  current: { dialect: LIBRARY_DIALECT, waits: true, needsAnswers: true },
+  current: { dialect: LIBRARY_DIALECT, waits: true, needsAnswers: true, countsClients: true },
 } as const satisfies Record<string, Meanings>;
 
 /** A lesson's format decides its meanings. Its edition decides only the engine's rules. */

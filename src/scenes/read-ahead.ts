@@ -1,7 +1,7 @@
 // Parses a console line of a scene (lesson or challenge) without running it, using placeholders for run-time values.
 
 import { readLine, type LineRead } from '../lab/console/console.ts';
-import type { ConsoleNames } from '../lab/syntax/line-args.ts';
+import type { ConsoleNames } from '../lab/syntax/console-names.ts';
 import type { NodeId } from '../tikv/ids.ts';
 
 /** The Region ids to accept while parsing. Regions can be created at run time, and PD assigns ids above 1,000. */

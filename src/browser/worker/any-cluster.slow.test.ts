@@ -31,7 +31,7 @@ import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
 import type { World } from '../../projections/state/world.ts';
 import { completionsOf, expectedAt } from '../../lab/console/completions.ts';
 import { readLine } from '../../lab/console/console.ts';
-import type { ConsoleNames } from '../../lab/syntax/line-args.ts';
+import type { ConsoleNames } from '../../lab/syntax/console-names.ts';
 import type { ArgSlot } from '../../lab/syntax/argument-slot.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 

@@ -117,6 +117,10 @@ export function unknownWord(word: string): string {
     return t('{word} belongs in the header of a script, before its first command.', {
       word: lower,
     });
+  if (/^(?:client\d*|c\d+)$/.test(lower))
+    return t(
+      'To send a line through another client, start it with that client, as in: c2: get ann',
+    );
   if (lower === 'cluster')
     return t(
       'Loom has no `cluster` command. Its counterparts of TiUP’s scale-out, scale-in, stop and start are `join`, `store delete`, `kill` and `restart`.',
@@ -133,7 +137,10 @@ export function unknownWord(word: string): string {
 /** Returns a command's description, plus a tip about `leader` if the command takes a store. */
 export const whatOf = ({ usage, what }: Verb): string =>
   /\b(?:NODE|STORE)\b/.test(usage)
-    ? paragraph([what(), t('You can write leader, or leader of r2, instead of a store.')])
+    ? paragraph([
+        what(),
+        t('You can write leader, leader of r2 or leader of KEY instead of a store.'),
+      ])
     : what();
 
 /** Builds the output of `help` and `help WORD`. Given the cluster's state, examples use its real leader and message IDs. */

@@ -3,7 +3,7 @@
 import { bytesOf } from '../../base/bytes.ts';
 import { toHalfWidth } from '../../base/full-width.ts';
 import { t } from '../../language/translate.ts';
-import type { ConsoleNames } from '../syntax/line-args.ts';
+import type { ConsoleNames } from '../syntax/console-names.ts';
 import { readLine } from './console.ts';
 
 const looksLikeAscii = (word: string): boolean =>

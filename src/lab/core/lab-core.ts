@@ -34,7 +34,7 @@ import { CommandValidator, limitProblem } from '../recording/gate.ts';
 import type { Goal } from '../conditions/goal.ts';
 import { JournalTail } from '../conditions/journal-tail.ts';
 import type * as labParts from './deferred-parts.ts';
-import type { NameMeant, ConsoleNames } from '../syntax/line-args.ts';
+import type { NameMeant, ConsoleNames } from '../syntax/console-names.ts';
 import type {
   EventsAnswer,
   IdleAnswer,

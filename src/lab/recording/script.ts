@@ -9,7 +9,7 @@
 //   get ann
 
 import { t } from '../../language/translate.ts';
-import { withPds, type ClusterConfig } from '../../sim/cluster-config.ts';
+import { CLIENTS_MAX, withPds, type ClusterConfig } from '../../sim/cluster-config.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import { FIRST_EDITION } from '../../tikv/editions.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
@@ -56,7 +56,7 @@ export interface ScriptChoices {
 
 interface Header {
   stores: number;
-  clients: number;
+  clients: number | null;
   seed: number;
   settings: Record<string, number | boolean>;
 }
@@ -71,7 +71,7 @@ export function readScript(
   text: string,
   overrides: ScriptChoices = {},
 ): Read<{ readonly script: Script }> {
-  const head: Header = { stores: 3, clients: 1, seed: 1, settings: {} };
+  const head: Header = { stores: 3, clients: null, seed: 1, settings: {} };
   const lines: ScriptLine[] = [];
   const warnings: string[] = [];
   let declared: number | null = null;
@@ -116,7 +116,14 @@ export function readScript(
     if (result !== IS_COMMAND) return refuse(inLine(number, result));
     lines.push({ number, text: line });
   }
-  const { seed, ...cluster } = head;
+  const edition = override ?? declared;
+  const meanings = meaningsOfEdition(edition);
+  const { seed, stores, clients, settings } = head;
+  const cluster = {
+    stores,
+    clients: clients ?? (meanings.countsClients ? clientsUsedBy(lines) : 1),
+    settings,
+  };
   const invalid = seedProblem(seed) ?? clusterProblem(cluster);
   if (invalid !== null) return refuse(invalid);
   if (lines.length === 0)
@@ -125,17 +132,25 @@ export function readScript(
         'This script has no commands, so nothing happens. Add console lines after its header, such as: wait 3s',
       ),
     );
-  const edition = override ?? declared;
   const api = overrides.api ?? chosen.api;
   const wrongApi = apiProblem(api, edition);
   if (wrongApi !== null) return refuse(wrongApi);
-  const meanings = meaningsOfEdition(edition);
   const isTransactional = lines.some((line) => usesTransaction(line.text));
   const dialect = dialectOf(meanings, { api, isTransactional });
   const waits = overrides.waits ?? chosen.waits ?? meanings.waits;
   const needsAnswers = waits && meanings.needsAnswers;
   const script = { edition, seed, cluster, dialect, waits, needsAnswers, lines, warnings };
   return { ok: true, script };
+}
+
+/** Counts the clients up to the last that begins a line. A script that joins a client itself is left to do so. */
+function clientsUsedBy(lines: readonly ScriptLine[]): number {
+  if (lines.some(({ text }) => /^\s*join\s+c\d/i.test(text))) return 1;
+  const numberIn = ({ text }: ScriptLine): number => Number(/^\s*c(\d):/i.exec(text)?.[1] ?? 1);
+  return Math.min(
+    CLIENTS_MAX,
+    lines.reduce((most, line) => Math.max(most, numberIn(line)), 1),
+  );
 }
 
 /** Reads `api KIND`, `manual-time` or `in-order`. Returns null for any other line. */

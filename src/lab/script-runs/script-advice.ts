@@ -4,7 +4,7 @@ import { t } from '../../language/translate.ts';
 import { FIRST_EDITION } from '../../tikv/editions.ts';
 import { readLine } from '../console/console.ts';
 import type { Script, ScriptLine } from '../recording/script.ts';
-import type { ConsoleNames } from '../syntax/line-args.ts';
+import type { ConsoleNames } from '../syntax/console-names.ts';
 
 export function syntaxRemedies(
   { edition }: Script,

@@ -76,3 +76,12 @@ test('a plain line waits for its client’s earlier one, and the last for a dead
   const last = await run(`${abandoned}; c2: get b`);
   expect([last.unanswered, last.value("client('c2').last.ok")]).toEqual([null, true]);
 });
+
+test('a script may use a second client, a key’s leader, `store 3` and `restart all`', async () => {
+  const { value } = await run(
+    'put ann 1; scheduler remove balance-leader-scheduler; split m; c2: get ann; transfer-leader r1001 s2; kill leader of ann; kill pd; restart all; kill store 3',
+  );
+  expect(value("ev('node/killed').map(e => e.node)")).toEqual(['s2', 'pd1', 's3']);
+  expect(value("[op(2).value, node('pd1').up, store('s2').up]")).toEqual(['1', true, true]);
+  expect(read('edition 6; c2: get a')).toMatchObject({ script: { cluster: { clients: 1 } } });
+});

@@ -2,6 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
+import { wordOf } from '../../projections/topics/wording/console-word.ts';
 import { shown } from '../../projections/state/format.ts';
 import { keysNamed } from '../../projections/topics/transactions/stages.ts';
 import {
@@ -112,6 +113,13 @@ export const DATA_VERBS: readonly Verb[] = [
     read: basicParser(1, (args) => {
       const read = readPath(args);
       const wanted = key(args);
+      if (args.peek() === 'for')
+        throw new LineProblem(
+          t('To read a key for update, lock it in a pessimistic transaction: lock {key}', {
+            key: wordOf(wanted),
+          }),
+          args.place(),
+        );
       args.refuseOptions(['stale', 'max-stale'], t('For a stale read, use: read ann --stale 3s'));
       return { type: 'get', key: wanted, ...(read && { read }) };
     }),

@@ -5,7 +5,8 @@ import { refusalWords } from '../../projections/topics/commands/refusal-words.ts
 import { suggestion } from '../../projections/state/format.ts';
 import type { HoldFilter } from '../../sim/network.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { nodeOf, parseRegion, type Args } from '../syntax/line-args.ts';
+import type { Args } from '../syntax/line-args.ts';
+import { nodeOf, parseRegion } from '../syntax/console-names.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { anyNode, toAction, toQuery, type LineAction, type Verb } from './verb.ts';
 import { LABEL } from './pd.ts';

@@ -30,6 +30,12 @@ const simpleVerb = (
   read: (args) => toAction({ type: word, node: anyNode(args) }),
 });
 
+const RESTART = simpleVerb(
+  'restart',
+  () => t('Starts a node from its disk, or every node that is down.'),
+  ['start'],
+);
+
 export const NODE_VERBS: readonly Verb[] = [
   {
     usage: 'kill NODE [at STEP]',
@@ -55,7 +61,14 @@ export const NODE_VERBS: readonly Verb[] = [
     read: (args) =>
       toAction({ type: 'kill-at', node: args.node(['client'], 'client'), step: null }),
   },
-  simpleVerb('restart', () => t('Starts a node from its disk.'), ['start']),
+  {
+    ...RESTART,
+    usage: 'restart NODE | restart all',
+    read: (args, client) =>
+      args.peek() === 'all' && args.has('all')
+        ? { type: 'try', request: { type: 'restart' } }
+        : RESTART.read(args, client),
+  },
   simpleVerb(
     'pause',
     () => t('Pauses a node. It processes nothing while its clock runs on, but it loses nothing.'),

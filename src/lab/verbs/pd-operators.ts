@@ -12,7 +12,8 @@ import {
   schedulerNamed,
   type SchedulerName,
 } from '../../tikv/pd/schedulers.ts';
-import { notADuration, nodeOf, type Args } from '../syntax/line-args.ts';
+import { notADuration, type Args } from '../syntax/line-args.ts';
+import { nodeOf } from '../syntax/console-names.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { OPERATOR_WORDS, operatorsOf } from '../pd-ctl/pd-select.ts';
 import { pdAction, pdDurationOf, pdQuery, numberOf, storeOf } from './pd-actions.ts';

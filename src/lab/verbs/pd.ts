@@ -7,7 +7,8 @@ import { parseNodeId, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
 import { printable } from '../../base/printable.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
-import { noSuchRegion, type Args } from '../syntax/line-args.ts';
+import type { Args } from '../syntax/line-args.ts';
+import { noSuchRegion } from '../syntax/console-names.ts';
 import { wordOf } from '../../projections/topics/wording/console-word.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import {

@@ -4,7 +4,8 @@ import { t } from '../../language/translate.ts';
 import type { ReadPath, StalePath } from '../../tikv/client/request.ts';
 import { parseNodeId, type StoreId } from '../../tikv/ids.ts';
 import { STALENESS_MAX_MS } from '../syntax/argument-limits.ts';
-import { type Args, nodeOf, notADuration } from '../syntax/line-args.ts';
+import { type Args, notADuration } from '../syntax/line-args.ts';
+import { nodeOf } from '../syntax/console-names.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 

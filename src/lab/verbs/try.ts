@@ -105,6 +105,7 @@ function readTryRequest(args: Args, client: NodeId): TryRequest {
       'scatter',
       'grow',
       'repair',
+      'restart',
       'step',
       ...STAGED_ACTIONS,
       ...ADAPTED_REQUESTS,
@@ -124,11 +125,11 @@ function readTryRequest(args: Args, client: NodeId): TryRequest {
 
 export const TRY: Verb = {
   usage:
-    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try zone NODE ZONE | try tie|cut|abandon|reader|snapshot|divide|scatter|grow|repair | try put|get|read|delete|scan|cas|begin|lock … | try step read|lock|delete KEY [--mode MODE] [--async] [--one-phase] [--as NAME] | try step write|insert KEY VALUE [--formula TEXT] | try step scan [FROM [TO]] | try step commit [--step] | try step rollback',
+    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try restart | try store | try prepare | try load | try zone NODE ZONE | try tie|cut|abandon|reader|snapshot|divide|scatter|grow|repair | try put|get|read|delete|scan|cas|begin|lock … | try step read|lock|delete KEY [--mode MODE] [--async] [--one-phase] [--as NAME] | try step write|insert KEY VALUE [--formula TEXT] | try step scan [FROM [TO]] | try step commit [--step] | try step rollback',
   what: () =>
     paragraph([
       t(
-        'Does what one of the workbench’s first six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes an old cluster’s raw sample keys transactional, and load is Write many keys. tie, cut, abandon, reader and snapshot are the steps that the headline offers. Under traffic it also offers divide, which splits the raw keys into six Regions, scatter, which also sends the traffic to all keys, grow, which adds three stores, and repair, which makes all slow disks and links normal again. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on. zone puts a node in a zone, and gives a new zone its latencies.',
+        'Does what one of the workbench’s first six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. restart is restart all. prepare only makes an old cluster’s raw sample keys transactional, and load is Write many keys. tie, cut, abandon, reader and snapshot are the steps that the headline offers. Under traffic it also offers divide, which splits the raw keys into six Regions, scatter, which also sends the traffic to all keys, grow, which adds three stores, and repair, which makes all slow disks and links normal again. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on. zone puts a node in a zone, and gives a new zone its latencies.',
       ),
       t(
         'step does what a button in Transactions does, and then settles. The first step begins a transaction in the mode none, read-committed, optimistic, pessimistic or lock-reads. write also takes +10 or -10.',

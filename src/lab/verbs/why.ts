@@ -3,7 +3,8 @@
 import { t } from '../../language/translate.ts';
 import { FIGURE_NAMES } from '../../projections/pictures/views/names.ts';
 import { parseNodeId } from '../../tikv/ids.ts';
-import { nodeOf, type Args } from '../syntax/line-args.ts';
+import type { Args } from '../syntax/line-args.ts';
+import { nodeOf } from '../syntax/console-names.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import type { WhySubject } from '../../projections/explanations/why/answer/subject.ts';
 import type { TraceSubject } from '../../projections/explanations/why/explained-trace.ts';

@@ -12,6 +12,7 @@ export const TRY_ICONS: Readonly<Record<TryRequest['type'], IconName>> = {
   store: 'add',
   grow: 'add',
   repair: 'restart',
+  restart: 'restart',
   divide: 'cut',
   scatter: 'send',
   request: 'send',

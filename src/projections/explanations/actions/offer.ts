@@ -50,6 +50,7 @@ export type TryRequest =
         | 'scatter'
         | 'grow'
         | 'repair'
+        | 'restart'
         | (typeof STAGED_ACTIONS)[number];
     }
   | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }

@@ -61,6 +61,8 @@ export function offerOf(world: World, tryRequest: TryRequest): ActionOffer {
       return storeOffer(world, STORES_PER_GROWTH);
     case 'repair':
       return repairOffer(world);
+    case 'restart':
+      return restartOffer(world);
     case 'scatter':
       return scatterOffer(world);
     case 'divide':
@@ -152,6 +154,15 @@ function killOffer(world: World): ActionOffer {
     count: countLed(node),
   });
   return simplePlan(hint, [{ type: 'kill', node }]);
+}
+
+function restartOffer(world: World): ActionOffer {
+  const down = Object.values(world.nodes).flatMap(({ id, status }) =>
+    status === 'down' ? id : [],
+  );
+  if (down.length === 0) return unavailable(t('No node is down.'));
+  const restarts = down.map((node): Command => ({ type: 'restart', node }));
+  return simplePlan(t('Restarts {nodes}.', { nodes: nodeNames(down) }), restarts);
 }
 
 /** The number of stores that `grow` adds. */
