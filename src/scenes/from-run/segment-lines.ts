@@ -13,6 +13,7 @@ import { mapRegions, regionAt } from '../../projections/topics/cluster/region-ma
 import { isUserIssuable, type Command } from '../../sim/command.ts';
 import { isUnseen } from '../../sim/mark.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
+import { isAutocommit } from '../../tikv/client/request.ts';
 import { SECOND, type Micros, type RegionId } from '../../tikv/ids.ts';
 import { tryRequestsBehind } from './action-lines.ts';
 import { lineIn } from './run-keys.ts';
@@ -37,10 +38,12 @@ export function setupLines(commands: readonly TimedCommand[], end: Micros, world
       return pause > 0
         ? [line, `wait ${roundDuration(Math.min(pause, LONGEST_PAUSE), Math.ceil)}`]
         : [line];
-    // No wait is needed between two requests from the same client, because it handles them in order.
-    const isQueued = next?.command.type === 'request' && next.command.client === command.client;
+    const isFollowed = next?.command.type === 'request' && next.command.client === command.client;
+    // A client handles its requests in order, but plain transactional writes would overlap and get other timestamps.
+    const isQueued = isFollowed && !isAutocommit(command.request);
     // Wait for `quiet()` only in the opening, because after a fault the cluster may never become quiet.
-    const done = mark?.isOpening ? 'quiet()' : `client('${command.client}').last.ended`;
+    const done =
+      mark?.isOpening && !isFollowed ? 'quiet()' : `client('${command.client}').last.ended`;
     return pause > 0 && !isQueued ? [line, `wait until ${done}`] : [line];
   });
   return converts ? [...lines, 'try prepare'] : lines;

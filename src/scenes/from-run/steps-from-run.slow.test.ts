@@ -42,12 +42,15 @@ async function labAfterSteps(lines: readonly string[]): Promise<ClusterLab> {
   return lab;
 }
 
+/** Strips the timestamps, which are numbered in order of issue and so differ between two runs. */
+const withoutTimestamps = (table: string): string => table.replace(/(?<=@|at )\d+/g, '');
+
 test.each(RUNS)('a lesson repeats %s', async (_, lines) => {
   const run = await labAfterSteps(lines);
   const { scene, table } = await savedLesson(run);
   expect(scene.script.slice(1).map((step) => step.do.join())).toEqual(lines);
   expect(scene.picture).toBe('steps');
-  expect(table).toBe(tableOf(run));
+  expect(withoutTimestamps(table)).toBe(withoutTimestamps(tableOf(run)));
 });
 
 test.each(MODES)('in the mode %s, each step is a button and a slide', async (mode) => {
@@ -73,7 +76,7 @@ test.each(MODES)('in the mode %s, each step is a button and a slide', async (mod
   expect(slides).toHaveLength(buttons.length + 1);
   expect(slides[0]).toContain('ann = 100, bob = 70');
   expect([slides[2], slides[3], slides[6]].join()).toMatch(/wrote.* 90.*wrote.* 31.*wrote.* 70/);
-  expect(table).toBe(tableOf(run));
+  expect(withoutTimestamps(table)).toBe(withoutTimestamps(tableOf(run)));
 });
 
 test('the end of a wait is reported once, and the last slide has the verdict', async () => {
@@ -124,7 +127,7 @@ test.each(['optimistic', 'pessimistic'])(
       slides.join('\n'),
     ).toEqual([null, expect.stringContaining('expired'), null]);
     expect(slides[7]).toContain('expired');
-    expect(table).toBe(tableOf(run));
+    expect(withoutTimestamps(table)).toBe(withoutTimestamps(tableOf(run)));
   },
 );
 
@@ -140,9 +143,6 @@ async function reload(run: ClusterLab): Promise<void> {
   await runAll(run, ['wait until regions().every(r => r.leader != null)']);
 }
 
-/** Strips the timestamps, which are numbered in order of issue and so differ between two runs. */
-const withoutTimestamps = (table: string): string => table.replace(/(?<=@|at )\d+/g, '');
-
 const OVERLAP = [
   'try step read bob',
   'c2: try step write ann 55',
@@ -154,7 +154,7 @@ const OVERLAP = [
 test.each([1, 3, 4])('PD’s balancing gets no slide in a table of %i steps', async (count) => {
   const run = await firstVisit(2209070368);
   await reload(run);
-  await runAll(run, OVERLAP.slice(0, count));
+  await runAll(run, ['wait until quiet()', 'wait 300ms', ...OVERLAP.slice(0, count)]);
   const { slides, table } = await savedLesson(run);
   expect(slides).toHaveLength(count + 1);
   expect(slides.join()).not.toMatch(/leader|Region/);

@@ -121,9 +121,11 @@ script:
     say: No order loses a withdrawal.
 `;
 
-export const CHALLENGE_LESSON = `format: loom/1
+export const CHALLENGE_LESSON = `format: loom/2
 id: no-leader
 title: When can nobody lead?
+api: txn
+manualTime: false
 seed: 3
 cluster:
   stores: 3
@@ -138,7 +140,6 @@ script:
   - { id: elect, until: "region('r1').stores.length == 3 && leader('r1') != null && quiet()", say: The stores elect a leader. }
   - id: leads
     do: put ann 100
-    until: op(1).ended && quiet()
     say: The Region has a leader.
 challenge:
   task: Leave the Region without a leader for a while.

@@ -16,7 +16,7 @@ test('every built-in scene runs in the newest edition', () => {
 
 test('the manual’s example lessons, which the editor uses as templates, specify the newest edition', () => {
   const guide = readFileSync(new URL('../../manual/writing-lessons.md', import.meta.url), 'utf8');
-  const examples = guide.match(/^format: loom\/1$/gm)!;
+  const examples = guide.match(/^format: loom\/2$/gm)!;
   expect(guide.match(/^edition: .*/gm)).toEqual(examples.map(() => `edition: ${NEWEST_EDITION}`));
 });
 
