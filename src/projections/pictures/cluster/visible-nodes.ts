@@ -1,7 +1,7 @@
 // Decides which nodes to draw on a screen that starts with only the stores. A client or PD appears as soon as it is
 // involved, because a headline or a label may then name it.
 
-import { isPlain } from '../../../tikv/client/request.ts';
+import { isAutocommit, isPlain } from '../../../tikv/client/request.ts';
 import { isPdNode, type NodeId } from '../../../tikv/ids.ts';
 import type { Command } from '../../../sim/command.ts';
 import { isSetupOp } from '../../state/samples.ts';
@@ -11,7 +11,11 @@ import type { World } from '../../state/world.ts';
 export type VisibleNodes = 'all' | 'clients' | 'stores';
 
 function needsPd(command: Command): boolean {
-  if (command.type === 'request') return !isPlain(command.request);
+  if (command.type === 'request') {
+    const { request } = command;
+    // A scan of transactional keys is shown to wait for PD. A plain write is only said to get a timestamp.
+    return !isPlain(request) || (isAutocommit(request) && request.type === 'scan');
+  }
   return command.type === 'pd' || command.type === 'join';
 }
 
