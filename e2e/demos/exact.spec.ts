@@ -9,6 +9,9 @@ import { Demo } from '../../src/package/demo.ts';
 import { STAGE_SIZE } from '../../src/package/stage.ts';
 import { Take } from '../../src/package/take.ts';
 
+import { playScene } from '../../src/scenes/play-scene.ts';
+import { readScene } from '../../src/scenes/scene-reader.ts';
+import { NEWEST_EDITION } from '../../src/tikv/editions.ts';
 import { expect, freshTest as test } from '../support/test.ts';
 
 const exact = true;
@@ -156,6 +159,40 @@ test('a lesson file next to the script gives the same hash as in Node', async ({
   await expect(broken).rejects.toThrow(/broken\.yaml.*line/is);
 });
 
+test('a lesson’s waiting lines are played, and give the same hash as in Node', async ({
+  page,
+  baseURL,
+}, { outputDir: folder }) => {
+  const script = [
+    { id: 'start', say: 'Three stores are ready.' },
+    { id: 'write', do: ['begin', 'put order 42', 'commit'], say: 'The order is stored.' },
+    {
+      id: 'read',
+      do: ['kill leader', 'get order'],
+      expect: "client('c1').last.value == 42",
+      say: 'It is still there.',
+    },
+  ];
+  const source = {
+    format: 'loom/2',
+    id: 'mine',
+    title: 'Mine',
+    seed: 1,
+    cluster: { stores: 3 },
+    script,
+  };
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(`${folder}/waits.yaml`, JSON.stringify(source));
+  const take = Object.assign(new FrameCounter(), { ms: 0 });
+  const demo = new Demo(page, baseURL!, 100, { folder, take });
+  await demo.open('?scene=waits.yaml', { exact });
+  await demo.run('speed 1s');
+  await demo.toTheEnd();
+  const read = readScene(source);
+  expect(await demo.hash()).toBe(read.ok && (await playScene(read.scene)).hash);
+  expect(take.frames).toBeGreaterThan(10);
+});
+
 test('a demo keeps its engine edition, and an invalid edition is rejected', async ({
   page,
   baseURL,
@@ -167,7 +204,12 @@ test('a demo keeps its engine edition, and an invalid edition is rejected', asyn
     return [...text.matchAll(/"edition": ?(\d+)/g)].map(([, edition]) => Number(edition));
   };
   await demo.open('', { exact });
+  expect(await editions()).toEqual([NEWEST_EDITION]);
+  await demo.open('', { exact, edition: 4 });
   expect(await editions()).toEqual([4]);
+  expect(await page.evaluate(() => window.lab.client.raw.get('ann'))).toMatchObject({
+    value: '100',
+  });
   await demo.open('?scene=elect', { exact, edition: 2 });
   expect(await editions()).toEqual([2]);
   await expect(demo.open('?scene=elect', { edition: 99 })).rejects.toThrow('has no edition 99');

@@ -29,7 +29,7 @@ test('a demo drags a step, and gets the same run in both sizes', async ({
     const take = new DragRecorder();
     const demo = new Demo(page, `${baseURL}/`, 4, { take });
     await demo.open(`?schedule=lost-update&host=one${size}`, { exact: true });
-    expect(demo.loom.url()).toContain('edition=4');
+    expect(demo.loom.url()).not.toContain('edition=');
     await demo.next();
     if (size === '') await expect(demo.loom.getByText('Step 1 of 6')).toBeVisible();
     await demo.toTheEnd();

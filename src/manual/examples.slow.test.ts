@@ -163,7 +163,7 @@ test.each([
   ['python', 'print(1)', {}, 'No test runs'],
   ['loom', 'kil s1', {}, 'not a command'],
   ['condition', 'true', {}, 'true: undefined'],
-  ['yaml', 'format: loom/1', {}, 'loom check'],
+  ['yaml', 'format: loom/2', {}, 'loom check'],
   ['sh', 'npm install', {}, 'not a call of loom'],
   ['sh', 'loom run missing.txt', {}, 'missing.txt'],
   ['ts', "const why: string = 'on purpose'; throw new Error(why);", {}, 'on purpose'],
