@@ -21,6 +21,11 @@ test.each([...PUZZLES, puzzleWith({ break: 't2 WAITS', title: { en: 'Likes', zh:
   },
 );
 
+test('a puzzle that names no edition stays in edition 6, and its file then says so', () => {
+  const read = readPuzzle({ ...CUSTOM_PUZZLE, edition: undefined });
+  expect(read.ok && writePuzzleText(read.puzzle)).toContain('edition: 6');
+});
+
 test('the order in which a teacher wrote the steps does not give a breaking order away', () => {
   expect(puzzleWith({ schedule: 'r1(x) r2(x) w1(x) w2(x)' })).toEqual(
     puzzleWith({ schedule: 'r1(x) w1(x) r2(x) w2(x)' }),

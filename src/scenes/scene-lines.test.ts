@@ -37,6 +37,12 @@ test('steps and setup lines take effect in turn', async () => {
   expect(await complaints(lesson(steps, { setup: ['put order 42'] }))).toEqual([]);
 });
 
+test('`steer` decides the first election, which only a first step with `until` shows', async () => {
+  const steer = [{ electionTimeout: { s1: '1900ms', s2: '1100ms', s3: '1900ms' } }];
+  expect(await complaints(lesson([{ expect: "leader('r1') == 's2'" }], { steer }))).toEqual([]);
+  expect(await complaints(lesson([{ until: '1ms', expect: "leader('r1') == null" }]))).toEqual([]);
+});
+
 test.each([
   ['a line that ends in &', { do: 'put a 1 &' }, {}],
   ['a step with `until`', { do: 'put a 1', until: '1ms' }, {}],

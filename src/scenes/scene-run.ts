@@ -116,7 +116,6 @@ export class SceneRun {
     if (this.scene.start === null) {
       const problem = await waitFor(this.#lab, readyCondition(this.scene), OPENS_WITHIN);
       if (problem !== null) return this.#failed(null, { ...problem, place: 'opening' });
-      await this.lines.ready();
     }
     for (const [i, steer] of this.scene.steer.entries()) {
       for (const line of steerLines(steer)) {
@@ -124,7 +123,10 @@ export class SceneRun {
         if (!answer.ok) return this.#failed(null, lineProblem(`steer[${i}]`, line, answer));
       }
     }
-    return this.#setUp(null, this.scene.setup);
+    const { start, setup = [], script } = this.scene;
+    // The first election comes after `steer`, which may decide it. A first step with `until` may want to show it.
+    if (start === null && (setup.length > 0 || script[0]?.until === null)) await this.lines.ready();
+    return this.#setUp(null, setup);
   }
 
   /** Runs hidden setup lines. `id` is the id of their step, or null for the scene's own setup. */
