@@ -46,10 +46,12 @@ test('a key is not duplicated by a split, the form or the palette', async ({ pag
 });
 
 test('New cluster makes a RawKV cluster, chosen with the keyboard', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 560 });
   await openStopped(page, '?seed=7&host=one&storage=memory');
   await fromClusterMenu(page, 'New cluster');
   const dialog = page.getByRole('dialog', { name: 'New cluster' });
   await expect(dialog.getByRole('radio', { name: 'TxnKV' })).toBeChecked();
+  await expect(dialog.getByRole('button', { name: 'Create' })).toBeInViewport({ ratio: 1 });
   await dialog.getByRole('radio', { name: 'TxnKV' }).press('ArrowRight');
   await expect(dialog.getByRole('radio', { name: 'RawKV' })).toBeChecked();
   await page.keyboard.press('Enter');

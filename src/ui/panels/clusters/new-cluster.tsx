@@ -65,7 +65,7 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
     return undefined;
   };
   return (
-    <form onSubmit={create}>
+    <form className="new-cluster" onSubmit={create}>
       <Options
         name="keys"
         legend={t('Keys')}
