@@ -383,6 +383,7 @@ const MESSAGES: readonly TestedAction[] = [
 const DATA: readonly TestedAction[] = [
   {
     name: 'put',
+    lines: ['put ann 43 --txn'],
     button: async (page) => {
       await card(page, 'c1').click();
       await page.getByRole('textbox', { name: 'key' }).fill('ann');

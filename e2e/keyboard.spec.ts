@@ -52,7 +52,7 @@ test('a whole session works with the keyboard alone', async ({ page }) => {
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('bob');
   await page.keyboard.press('Enter');
-  await expectLastCommands(page, 'put bob 50');
+  await expectLastCommands(page, 'put bob 50 --txn');
   expect(await until(page, 'op(1).ended')).toMatchObject({ met: true });
   await page.keyboard.press('Escape');
   await expect(card(page, 'c1')).toBeFocused();
