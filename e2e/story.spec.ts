@@ -76,8 +76,8 @@ test('the suggested actions lead to key moments, and the links open their figure
     await expect(headline).toHaveText(ending);
   };
   await page.evaluate(() => window.lab.run('wait 3s'));
-  await take('Write a key', /A write counts|is committed/);
-  await take('Cut off the leader mid-write', /is committed/);
+  await take('Write a key', /A write counts/);
+  await take('Cut off the leader mid-write', /^c1 wrote \w+ = 100/);
   await take('Heal the network', /discarded its write/);
   await links.getByRole('button', { name: 'See the logs' }).click();
   await expect(page.locator('.figure')).toBeVisible();

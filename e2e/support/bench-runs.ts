@@ -10,7 +10,7 @@ export const SLOW_WRITE = [
   'put joe 30',
   'wait 1s',
   'kill leader',
-].concat('wait 700ms', 'put a 1', 'wait 2s');
+].concat('wait 500ms', 'put a 1', 'wait 2200ms');
 
 /** Returns the console lines that create `regions` Regions. Each split targets the last Region, so they run in sequence. */
 export const splits = (regions: number): string[] =>

@@ -33,7 +33,7 @@ import { stateIn } from '../topics/cluster/replica-state.ts';
 import type { NodeMessage } from '../../tikv/node/message.ts';
 import { readDetailsOf } from '../topics/clients/read-details.ts';
 import { TRANSACTIONS_KEPT } from '../state/mvcc.ts';
-import { lacksTimestamp } from '../topics/transactions/plain-writes.ts';
+import { isPlainTxnWrite, lacksTimestamp } from '../topics/transactions/plain-writes.ts';
 
 const leaderNode = (leader: Peer | null): NodeId | null =>
   leader === null ? null : storeNode(leader.storeId);
@@ -205,7 +205,8 @@ function startOperation(
   if (!isWrite(request) || isSetupOp(world, op)) return;
   const write = { op, client: client.node, startedAt: at, endedAt: null, outcome: null };
   const { type } = request;
-  markWrite(world, type === 'commit' || type === 'move' ? { ...write, txn: type } : write);
+  const txn = type === 'commit' || type === 'move' ? type : isPlainTxnWrite(request) && 'plain';
+  markWrite(world, txn ? { ...write, txn } : write);
 }
 
 /** Detects a pessimistic transaction's write to a key whose lock it never took or has lost. */

@@ -49,7 +49,7 @@ export interface WriteMark {
   readonly endedAt: Micros | null;
   readonly outcome: ClientOutcome['status'] | 'abandoned' | null;
   /** The kind of transactional write. Absent for a raw write. */
-  readonly txn?: 'commit' | 'move';
+  readonly txn?: 'plain' | 'commit' | 'move';
 }
 
 /** A Region split, recorded when the first store applies it. */

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { txnLabOf, labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import type { WriteMark } from '../../../projections/state/timeline.ts';
 import { hasCommandSince, slowWrites, storyStart, latestProblemWrite } from './slow-writes.ts';
 
@@ -50,6 +50,13 @@ test('a write during an election lasts from its start in the journal to its answ
   expect(hasCommandSince(lab.world, slowWrite)).toBe(false);
   await runAll(lab, ['get a']);
   expect(hasCommandSince(lab.world, slowWrite)).toBe(true);
+});
+
+test('the timestamp of a write on a transactional key does not hide that a later one is slow', async () => {
+  const lab = await txnLabOf(7);
+  await runAll(lab, ['wait 3s', 'put a 1', 'wait 1s', 'put a 2', 'wait 1s']);
+  await runAll(lab, ['put a 3', 'pause pd', 'wait 480ms', 'resume pd', 'wait 1s']);
+  expect([...slowWrites(lab.world.timeline.writes)]).toEqual([3]);
 });
 
 test.each([1, 2, 3, 4])(

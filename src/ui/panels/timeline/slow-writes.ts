@@ -13,7 +13,7 @@ const MEDIAN_FACTOR = 3;
 /** The median is taken over this many recent writes. */
 const RECENT = 20;
 /** The number of sequential RPCs that a transaction makes when nothing goes wrong. A raw write makes one. */
-const CALLS = { commit: 3, move: 5 };
+const CALLS = { plain: 2, commit: 3, move: 5 };
 /** The assumed duration of a call until a real write has been measured. */
 const USUAL_CALL: Micros = 150_000;
 
