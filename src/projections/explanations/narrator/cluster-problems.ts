@@ -28,7 +28,7 @@ import {
 } from '../../topics/status/region-status.ts';
 import { asSentence } from '../../topics/wording/line.ts';
 import { narrating, type Claim, type Narration } from './narration.ts';
-import { plainKind } from '../actions/key-kinds.ts';
+import { versionsNow } from '../../topics/transactions/key-lookup.ts';
 
 interface RegionProblems {
   /** The Regions that have no majority. */
@@ -191,7 +191,7 @@ export function pdOutage(world: World): Narration | null {
       )
     : narrateAs(
         missingVoterSentence(world, [PD_NODE]),
-        plainKind(world, null) === 'txn'
+        world.dialect.api !== 'raw' && versionsNow(world).length > 0
           ? t(
               'Clients can still read keys whose Region they know, but a write needs a timestamp from PD.',
             )
