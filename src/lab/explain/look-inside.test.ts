@@ -140,3 +140,13 @@ test('a store knows no leader while it still reads its disk, whatever arrives me
   }
   expect(leaders).toEqual([null, 's1']);
 });
+
+test('a plain write on a transactional key is one entry and one version, without a transaction', async () => {
+  const lab = await ledByS1();
+  await runAll(lab, ['put ann 1 --txn', 'wait 1s']);
+  const { log, families } = await inspect(lab);
+  expect(log.at(-1)?.label).toBe('ann = 1');
+  expect(families.flatMap(({ rows }) => rows.map(({ note }) => note))).toEqual([
+    expect.stringMatching(/^A write outside any transaction/),
+  ]);
+});

@@ -1,4 +1,4 @@
-// Tests that Why, the trace, Messages and Look inside tell a put on a transactional key as a plain write.
+// Tests that Why, the trace, Messages and What if tell a put on a transactional key as a plain write.
 
 import { expect, test } from 'vitest';
 import { queryOf } from '../../../../lab/explain/why-context.ts';
