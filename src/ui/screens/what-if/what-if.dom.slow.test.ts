@@ -79,7 +79,7 @@ test('the form moves a command or leaves it out, and the changed run can be kept
   expect(page.texts('.what-if option')[2]).toBe('3. put bob 2 (3.50 s)');
 
   await page.click('Keep this history');
-  expect(await page.newCommands()).toEqual(['put ann 1', 'kill s1']);
+  expect(await page.newCommands()).toEqual(['put ann 1 --txn', 'kill s1']);
   expect(await page.lab.now()).toBe(4000);
   expect(page.lab.status().histories).toHaveLength(2);
 });
@@ -91,7 +91,7 @@ test('a store of the other history can be killed at the playhead', async () => {
   await page.fill('Playhead of both histories', '325');
   await page.click(/^S2,/, { within: page.css('.what-if-pictures') });
   await page.click('Keep it and kill S2 at 3.25 s');
-  expect(await page.newCommands()).toEqual(['put ann 1', 'kill s2']);
+  expect(await page.newCommands()).toEqual(['put ann 1 --txn', 'kill s2']);
   expect(await page.lab.now()).toBe(3250);
 });
 
