@@ -2,7 +2,6 @@
 // link is offered as a file.
 
 import { create } from 'zustand';
-import { forClass } from '../../../scenes/for-students.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
@@ -39,11 +38,14 @@ export function embedMoment(query: string, at: number, warning: string | null = 
 }
 
 export function showLessonLink(scene: Scene, address: string): void {
+  // The student's copy needs the console's verbs, which the first screen must not wait for.
+  const save = async () =>
+    saveScene((await import('../../../scenes/for-students.ts')).forClass(scene));
   void copy({
     text: address,
     title: t('Link to this lesson'),
     about: t('This link opens the lesson where it is now.'),
-    link: { save: () => saveScene(forClass(scene)), embed: () => embedLesson(scene, address) },
+    link: { save, embed: () => embedLesson(scene, address) },
     feedback: 'dialog',
   });
 }
