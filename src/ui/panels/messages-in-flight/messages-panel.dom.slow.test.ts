@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
 
 test('the list holds and drops messages, and has the held ones first and the lost ones last', async () => {
-  const page = await openPage('?seed=1&storage=memory');
+  // A raw write needs no timestamp or check, so its two appends are the only messages in flight.
+  const page = await openPage('?seed=1&storage=memory&api=raw');
   await page.run('wait 3s', 'put ann 1', 'wait 1s', 'put bob 2', 'wait 45ms');
   await page.newCommands();
   await page.press('v');

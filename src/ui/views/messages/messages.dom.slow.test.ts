@@ -69,7 +69,7 @@ test('keys select an event of one operation, and only what came before it stays 
   page.css('.st-picture').focus();
 
   const asked = 'c1: write bob = 2';
-  const sent = 'c1 to S1: put bob';
+  const sent = 'c1 to PD: timestamp';
   expect(await afterKeys(page, 'Home ArrowDown ArrowLeft ArrowUp ArrowRight', selected)).toEqual([
     asked,
     sent,
@@ -81,7 +81,9 @@ test('keys select an event of one operation, and only what came before it stays 
   expect(page.texts('.st-panel button')).toEqual(['Why?', 'Operation 2 only']);
 
   await page.press('{End}');
-  expect(page.texts('.st-figure:not([data-faint])')).toContain('S1: 8 committed');
+  expect(page.texts('.st-figure:not([data-faint])')).toEqual(
+    expect.arrayContaining(['c1 to S1: put bob', 'S1: 8 committed']),
+  );
   expect(page.css('.st-follow').getAttribute('aria-pressed')).toBe('false');
 
   await page.drag(page.css('.st-picture'), [0, 0]);
