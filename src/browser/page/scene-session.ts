@@ -60,8 +60,8 @@ export function newSceneSession(
     // Lets time pass by waiting for a condition that never holds.
     pass: async (micros) => void (await reach('false', micros / 1000)),
     async awaitLine(wait) {
-      // Ask first without any time to wait, so that a line that need not wait does not start the clock.
-      const now = await call.awaitLine({ ...wait, within: 0 });
+      // Check first, so that a line that need not wait does not start the clock.
+      const now = await call.checkLine(wait);
       return now.end !== 'timed-out' || wait.within === 0 ? now : played(call.awaitLine(wait));
     },
     evaluate: call.evaluate,

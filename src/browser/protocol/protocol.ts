@@ -144,7 +144,9 @@ export interface ConductorCalls
   'program.move'(): ProgramProgress;
   /** Like `until`, but frames advance time, so the user sees what happens along the way. Only one can be pending. */
   reach: PageLab['until'];
-  /** Like `reach`, for the wait before or after one of a lesson's lines. */
+  /** Like `awaitLine`, but answers at once, and times out if it would have to wait. */
+  checkLine(wait: LineWait): LineWaitAnswer;
+  /** Like `reach`, for the wait before or after one of a lesson's lines. Call `checkLine` first. */
   awaitLine(wait: LineWait): LineWaitAnswer;
   /** Fast-forwards to the condition that `reach` or `awaitLine` is waiting for. */
   hurry(): void;
@@ -173,6 +175,7 @@ export interface ConductorCalls
 export function crashFallbacks(reason: string) {
   const refused = { ok: false, kind: 'no-cluster', reason } as const;
   const refusedLine = { ...refused, from: null, to: null, at: 0 };
+  const canceled = { end: 'canceled', why: null, open: [], start: null } as const;
   const unmet = { met: false, kind: 'no-cluster', at: 0, why: reason } as const;
   return {
     begin: { linked: false },
@@ -187,7 +190,8 @@ export function crashFallbacks(reason: string) {
     heard: undefined,
     until: unmet,
     reach: unmet,
-    awaitLine: { end: 'canceled', why: null, open: [], start: null } as const,
+    checkLine: canceled,
+    awaitLine: canceled,
     run: refusedLine,
     runSetup: refusedLine,
     give: refused,

@@ -42,6 +42,7 @@ import {
 import { pumpMax, pumpStep } from './advance-frame.ts';
 import type { LineWait, LineWaitAnswer } from '../../lab/script-runs/line-wait.ts';
 import type * as laterCode from './lazy-code.ts';
+import type * as lineCode from './polled-goal.ts';
 import { serve, type RpcHandlers, type Port } from '../protocol/rpc.ts';
 import type { Done, IssueResult } from '../protocol/session-types.ts';
 import { isQuotaExceeded, reasonOf } from '../protocol/open-database.ts';
@@ -97,6 +98,7 @@ class ConductorService {
   readonly calls: RpcHandlers<ConductorCalls>;
   /** The exports of lazy-code.ts, or null until it has loaded. */
   #lazyCode: typeof laterCode | null = null;
+  #lineCode: typeof lineCode | null = null;
   #programCalls: ProgramCalls | null = null;
   readonly #cluster: RunningCluster;
   readonly #switcher: ClusterSwitcher;
@@ -160,8 +162,7 @@ class ConductorService {
   prepare(call: string, args: readonly unknown[]): Promise<void> | null {
     if (call === 'export') return null;
     const name = call === 'program.start' ? (args[1] as ProgramCall).type : call;
-    const isLazy =
-      ['run', 'awaitLine', 'inside', 'histories.actAt'].includes(name) || !(call in this.calls);
+    const isLazy = ['run', 'inside', 'histories.actAt'].includes(name) || !(call in this.calls);
     if (isLazy && this.#lazyCode === null) return this.#loadRest();
     const { running, deferred } = this.#cluster;
     const isDeferred = needsDeferredCode(call, args) || running?.judging.needsJudges === true;
@@ -294,6 +295,10 @@ class ConductorService {
       until: (expression, options) =>
         this.#withLab(({ lab }) => lab.until(expression, options), noCluster().until),
       reach: (expression, options) => this.#reach(expression, options),
+      checkLine: async (wait) => {
+        this.#lineCode ??= await import('./polled-goal.ts');
+        return this.#awaitLine({ ...wait, within: 0 });
+      },
       awaitLine: (wait) => this.#awaitLine(wait),
       hurry: () => this.#hurry(),
       evaluate: (text) => this.#cluster.running?.lab.evaluate(text) ?? noCluster().evaluate,
@@ -481,8 +486,8 @@ class ConductorService {
     await this.#lastTask;
     const { running } = this.#cluster;
     if (running === null) return noCluster().awaitLine;
-    const { beginLineWait, PolledGoal } = must(this.#lazyCode, 'the console');
-    return watch(running, new PolledGoal(running.lab.conductor, beginLineWait(running.lab, wait)));
+    const { PolledGoal } = must(this.#lineCode, 'the code that `checkLine` loads');
+    return watch(running, new PolledGoal(running.lab, wait));
   }
 
   /** Fast-forwards to the condition that `reach` is waiting for. */

@@ -4,5 +4,3 @@ export { readLine } from '../../lab/console/console.ts';
 export { runLine, runSetupLine } from '../../lab/run-line.ts';
 export { beginOn, inside } from './inside-call.ts';
 export { replayTable } from '../protocol/replay-calls.ts';
-export { beginLineWait } from '../../lab/script-runs/line-wait.ts';
-export { PolledGoal } from './polled-goal.ts';

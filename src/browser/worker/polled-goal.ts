@@ -1,8 +1,14 @@
 // Waits for a lesson's line while the user watches. It looks at the cluster at the same instants as `beginSettle`, and
 // never between them, so the page and the command line get the same journal.
 
+import type { LabCore } from '../../lab/core/lab-core.ts';
 import { POLL_INTERVAL, type SettleEnd } from '../../lab/core/settle.ts';
-import type { LineWaitAnswer, PolledWait } from '../../lab/script-runs/line-wait.ts';
+import {
+  beginLineWait,
+  type LineWait,
+  type LineWaitAnswer,
+  type PolledWait,
+} from '../../lab/script-runs/line-wait.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { WatchedGoal } from './watched-condition.ts';
@@ -15,9 +21,10 @@ export class PolledGoal implements WatchedGoal<LineWaitAnswer> {
   readonly #deadline: Micros;
   #end: SettleEnd | null = null;
 
-  constructor(conductor: Conductor, wait: PolledWait) {
+  constructor(lab: LabCore, wait: LineWait) {
+    const { conductor } = lab;
     this.#conductor = conductor;
-    this.#wait = wait;
+    this.#wait = beginLineWait(lab, wait);
     this.limit = conductor.now;
     this.#deadline = conductor.now + wait.within;
     this.#look();

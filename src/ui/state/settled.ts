@@ -61,7 +61,7 @@ function unfinishedWork(): string[] {
   if (isStalled()) return [];
   const fonts = document.fonts.status === 'loading' ? ['fonts'] : [];
   // Ignore calls that depend on virtual time: `reach` waits for it to pass, and `pump` is always pending in playback.
-  const needsTime = isAnythingPlaying() ? ['reach', 'pump'] : ['reach'];
+  const needsTime = ['reach', 'awaitLine', ...(isAnythingPlaying() ? ['pump'] : [])];
   return [...pendingWork(), ...fonts].filter((name) => !needsTime.includes(name));
 }
 
