@@ -2,6 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { BUILT_IN } from '../lessons/catalogue.ts';
+import { forStudents } from '../scenes/for-students.ts';
+import { readSceneText } from '../scenes/scene-yaml.ts';
+import { CHALLENGE_LESSON } from '../testing/release/authored.ts';
+import { accepted } from '../testing/release/testdata.ts';
 import { revisionOf } from './challenge-revision.ts';
 import { LIBRARY } from '../lessons/library.ts';
 
@@ -35,4 +39,12 @@ test('every released revision of a challenge is still available for grading', ()
     LIBRARY.revisions(id).map(revisionOf),
   ]);
   expect(Object.fromEntries(known), 'See lessons/challenges/retired.ts.').toEqual(RELEASED);
+});
+
+test('in loom/2, stating a default keeps the revision, and another meaning changes it', () => {
+  const stated = accepted(readSceneText(CHALLENGE_LESSON)).scene;
+  const { api: _api, manualTime: _manualTime, ...plain } = stated;
+  expect(revisionOf(forStudents(plain, 'hidden'))).toBe(revisionOf(plain));
+  for (const change of [{ api: 'txn' }, { manualTime: true }, { format: 'loom/1' }] as const)
+    expect(revisionOf({ ...plain, ...change })).not.toBe(revisionOf(plain));
 });

@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { Page } from 'playwright';
 
-export interface ClusterOptions {
+export interface AddressOptions {
   /** The engine version. Defaults to the newest, or to a lesson's own. */
   readonly edition?: number | undefined;
   /** The kind of key that every plain line means. By default, a line acts on a key as the kind that it is. */
@@ -15,7 +15,7 @@ export function demoUrlOf(
   loom: string,
   query: string,
   exact: boolean,
-  options: ClusterOptions = {},
+  options: AddressOptions = {},
 ): URL {
   const [, search = '', hash = ''] = /^([^#]*)(.*)$/s.exec(query) ?? [];
   const address = new URL(hash, loom);

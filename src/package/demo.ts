@@ -7,7 +7,7 @@ import type { RemoteSceneStatus } from '../browser/protocol/remote.ts';
 import type { RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
 import { DEMO_VIEWS, isLarge, type DemoView } from '../projections/pictures/views/names.ts';
 import type { Mode } from '../sim/mark.ts';
-import { type ClusterOptions, demoUrlOf, serveCustomLesson } from './demo-address.ts';
+import { type AddressOptions, demoUrlOf, serveCustomLesson } from './demo-address.ts';
 import { DemoCursor, isHiddenButton } from './cursor.ts';
 import './page.ts';
 import { SENTENCE, DemoStage } from './stage.ts';
@@ -20,7 +20,7 @@ const QUESTION_SECONDS = 3;
 /** The minimum time that a video pauses on each new headline. */
 const HEADLINE_SECONDS = 1.5;
 
-export interface OpenOptions extends ClusterOptions {
+export interface OpenOptions extends AddressOptions {
   /** If true, only the script advances virtual time, so every recording shows the same run. */
   readonly exact?: boolean;
   /**

@@ -1,7 +1,6 @@
 // Tests what the lines of a lesson in loom/2 mean: when they wait, and which kind of key they use.
 
 import { expect, test } from 'vitest';
-import { revisionOf } from '../grading/challenge-revision.ts';
 import { accepted } from '../testing/release/testdata.ts';
 import { checkScene } from './check-scene.ts';
 import { forStudents } from './for-students.ts';
@@ -107,12 +106,7 @@ test('a challenge’s `allow` decides the kind of keys, and its solutions wait b
   expect(dialectOfScene(scene).firstKind).toBe('txn');
   expect(dialectOfScene(lesson(first, challenge(['put'], lines))).firstKind).toBe('raw');
   expect(await complaints(scene)).toEqual([]);
-  const copy = forStudents(scene, 'hidden');
-  expect([dialectOfScene(copy), revisionOf(copy)]).toEqual([
-    dialectOfScene(scene),
-    revisionOf(scene),
-  ]);
-  expect(revisionOf({ ...scene, manualTime: true })).not.toBe(revisionOf(scene));
+  expect(dialectOfScene(forStudents(scene, 'hidden'))).toEqual(dialectOfScene(scene));
 });
 
 test.each([

@@ -9,7 +9,7 @@ import { duration } from '../projections/state/format.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { SceneLab } from './step-parts.ts';
 
-export interface LineOptions {
+export interface SceneLineOptions {
   /** Set for a `setup` line. The scene's own setup is the opening. */
   readonly setup?: 'opening' | 'step';
   /** Whether the next line follows at once, because the step's `until` says when it ends. */
@@ -43,7 +43,7 @@ export class SceneLines {
   }
 
   /** A line that does not take effect in time is refused as `timed-out`, although its command has been issued. */
-  async run(line: string, options: LineOptions = {}): Promise<RunAnswer> {
+  async run(line: string, options: SceneLineOptions = {}): Promise<RunAnswer> {
     const lab = this.#lab;
     const { setup, isRacing = false, within = WITHIN, onOpen } = options;
     const give = async (): Promise<RunAnswer> =>

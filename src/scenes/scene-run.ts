@@ -19,7 +19,7 @@ import {
   type Scene,
   type SceneStep,
 } from './scene-format.ts';
-import { SceneLines, type LineOptions } from './scene-lines.ts';
+import { SceneLines, type SceneLineOptions } from './scene-lines.ts';
 import { steerLines } from './steer-lines.ts';
 import { plainText, type StepTexts } from './scene-words.ts';
 import {
@@ -140,7 +140,7 @@ export class SceneRun {
     return null;
   }
 
-  #runLine(line: PlacedLine, options: LineOptions): Promise<RunAnswer> {
+  #runLine(line: PlacedLine, options: SceneLineOptions): Promise<RunAnswer> {
     return this.lines.run(line.text, {
       ...options,
       onOpen: (ops) => {

@@ -2,13 +2,15 @@
 
 import type { Micros } from '../../tikv/ids.ts';
 import { readLine, type LineRead } from '../console/console.ts';
-import type { ClusterLab } from '../lab.ts';
+import type { LabCore } from '../core/lab-core.ts';
 import { beginSettle } from '../core/settle.ts';
 import { quotesNote } from '../syntax/curly-quotes.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
 import { clientWait, InOrder } from './in-order.ts';
 import { inLine, type Script, type ScriptLine } from '../recording/script.ts';
 import { AwaitedRequests } from './unanswered.ts';
+
+type ScriptLab = LabCore & { run(line: string): Promise<RunAnswer> };
 
 export interface RanLine extends ScriptLine {
   /** When the line began. */
@@ -19,11 +21,11 @@ export interface RanLine extends ScriptLine {
 }
 
 export class ScriptRun {
-  readonly #lab: ClusterLab;
+  readonly #lab: ScriptLab;
   readonly #script: Script;
   readonly #awaited = new AwaitedRequests();
 
-  constructor(lab: ClusterLab, script: Script) {
+  constructor(lab: ScriptLab, script: Script) {
     this.#lab = lab;
     this.#script = script;
   }
