@@ -150,9 +150,9 @@ test('Show all lists each command’s original output, and keeps it after switch
   await page.evaluate(() => window.lab.until('op(1).ended'));
   await expect(told).toHaveText([
     'c1 wrote ann = 43.',
-    /c1's command as entry 7/,
-    /sent entry 7 to/,
+    /c1 got timestamp \d+ for its write/,
     /S1 was lost: S1 is down/,
+    /checked ann for c1’s write/,
   ]);
   await shoot(page, 'palette-caused');
   expect(await axeFindings(page, palette(page))).toEqual([]);
