@@ -2,7 +2,7 @@
 
 import { setImmediate as settle } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { readScript } from '../lab/recording/script.ts';
+import { readScript } from '../lab/script-runs/script.ts';
 import { PlaygroundScript } from './playground-script.ts';
 
 async function run(line: string): Promise<string | null> {

@@ -2,7 +2,7 @@
 // script got.
 
 import { syntaxRemedies } from '../lab/script-runs/script-advice.ts';
-import type { Script, ScriptLine } from '../lab/recording/script.ts';
+import type { Script, ScriptLine } from '../lab/script-runs/script.ts';
 import type { PlaygroundConsole } from './playground-console.ts';
 
 export class PlaygroundScript {

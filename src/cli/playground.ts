@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 import { isatty } from 'node:tty';
 import { parseArgs } from 'node:util';
 import { clusterProblem, pdsProblem } from '../lab/recording/recording-format.ts';
-import { readScript, setSetting, type Script } from '../lab/recording/script.ts';
+import { readScript, setSetting, type Script } from '../lab/script-runs/script.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
 import type { Micros } from '../tikv/ids.ts';

@@ -1,7 +1,7 @@
 // The command-line flags that override a script's header: how its lines wait, and which kind of keys they mean.
 
-import { apiProblem, APIS } from '../lab/dialects.ts';
-import type { ScriptChoices } from '../lab/recording/script.ts';
+import { apiProblem, APIS } from '../lab/dialects/meanings.ts';
+import type { ScriptChoices } from '../lab/script-runs/script.ts';
 import { rejectProblem, usageError } from './exit-error.ts';
 
 export const SCRIPT_OPTIONS = {

@@ -1,7 +1,7 @@
 // Runs one scripted scenario with a student's rule in place, and then checks that the cluster still makes progress.
 
 import { isTrue } from '../base/expression-interpreter.ts';
-import { MEANINGS } from '../lab/dialects.ts';
+import { MEANINGS } from '../lab/dialects/meanings.ts';
 import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../lab/lab.ts';
 import type { RefusalKind } from '../lab/verbs/refusals.ts';

@@ -3,7 +3,7 @@
 
 import { must } from '../base/assert.ts';
 import { clonePlain } from '../base/plain.ts';
-import { MEANINGS } from '../lab/dialects.ts';
+import { MEANINGS } from '../lab/dialects/meanings.ts';
 import { forkPoint } from '../lab/in-memory/fork.ts';
 import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import { t } from '../language/translate.ts';

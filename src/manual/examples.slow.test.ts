@@ -17,7 +17,7 @@ import { runLoom, SUBCOMMANDS } from '../cli/subcommands.ts';
 import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../lab/lab.ts';
 import { ScriptRun } from '../lab/script-runs/script-run.ts';
-import { readScript } from '../lab/recording/script.ts';
+import { readScript } from '../lab/script-runs/script.ts';
 import { examplesOf, type Example } from '../testing/manual.ts';
 
 const root = join(import.meta.dirname, '../..');

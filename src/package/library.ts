@@ -3,7 +3,7 @@
 
 import type { Client } from '../lab/client/client.ts';
 import type { Evaluation } from '../lab/conditions/evaluation.ts';
-import { apiProblem, dialectOf, meaningsOfEdition } from '../lab/dialects.ts';
+import { apiProblem, dialectOf, meaningsOfEdition } from '../lab/dialects/meanings.ts';
 import { startInMemory as start } from '../lab/in-memory/in-memory.ts';
 import {
   clusterShapeProblem,

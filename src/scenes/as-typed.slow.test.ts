@@ -7,7 +7,7 @@ import type { Shape } from '../lab/conditions/shape.ts';
 import { EVENT_SHAPES } from '../lab/conditions/shapes.ts';
 import { readLine } from '../lab/console/console.ts';
 import { readRecording } from '../lab/recording/recording-format.ts';
-import { readScript } from '../lab/recording/script.ts';
+import { readScript } from '../lab/script-runs/script.ts';
 import { quotesNote } from '../lab/syntax/curly-quotes.ts';
 import { checkScene } from './check-scene.ts';
 import { playScene } from './play-scene.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { recordingOfScript } from './script-recording.ts';
 import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import { ScriptRun } from '../lab/script-runs/script-run.ts';
-import { readScript } from '../lab/recording/script.ts';
+import { readScript } from '../lab/script-runs/script.ts';
 
 const textOf = (lines: string): string => lines.replaceAll('; ', '\n');
 

@@ -3,7 +3,7 @@
 // its own Region.
 
 import type { Bytes } from '../base/bytes.ts';
-import { MEANINGS } from '../lab/dialects.ts';
+import { MEANINGS } from '../lab/dialects/meanings.ts';
 import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../lab/lab.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';

@@ -2,7 +2,7 @@
 
 import { verbIn } from '../lab/console/line-verb.ts';
 import { isTransactionVerb, usesTransaction } from '../lab/console/uses-transaction.ts';
-import { dialectOf, LESSON_FORMATS } from '../lab/dialects.ts';
+import { dialectOf, LESSON_FORMATS } from '../lab/dialects/meanings.ts';
 import type { Dialect } from '../projections/state/dialect.ts';
 import type { KeySpace } from '../tikv/raftstore/key-space.ts';
 import { linesWait, type Scene, type SceneStep } from './scene-format.ts';

@@ -45,7 +45,7 @@
 //       say: S3 did ask first. But S2 did not vote for it, because S3 does not have joe.
 //   challenge: { task: …, goals: […], allow: […], solution: […] }
 
-import { LESSON_FORMATS } from '../lab/dialects.ts';
+import { LESSON_FORMATS } from '../lab/dialects/meanings.ts';
 import type { Mode } from '../sim/mark.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';

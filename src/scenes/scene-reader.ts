@@ -1,7 +1,7 @@
 // Parses and validates a scene (a lesson or challenge). Errors say where the problem is and how to fix it.
 
 import * as v from 'valibot';
-import { APIS } from '../lab/dialects.ts';
+import { APIS } from '../lab/dialects/meanings.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
 import { integer } from '../lab/commands/atoms.ts';

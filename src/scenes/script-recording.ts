@@ -4,7 +4,7 @@ import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { syntaxRemedies } from '../lab/script-runs/script-advice.ts';
 import { ScriptRun, type RanLine } from '../lab/script-runs/script-run.ts';
-import { readScript } from '../lab/recording/script.ts';
+import { readScript } from '../lab/script-runs/script.ts';
 import { t } from '../language/translate.ts';
 
 /** The limit on a script's virtual time. The page shows nothing while a script runs, so long scripts belong in the CLI. */

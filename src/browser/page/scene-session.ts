@@ -2,7 +2,7 @@
 // cluster is paused while it is open. The scene's commands bypass the session that views use, so they can be
 // distinguished from the user's commands.
 
-import { MEANINGS } from '../../lab/dialects.ts';
+import { MEANINGS } from '../../lab/dialects/meanings.ts';
 import { t } from '../../language/translate.ts';
 import { dialectOfScene } from '../../scenes/scene-dialect.ts';
 import { editionOf, type Scene } from '../../scenes/scene-format.ts';

@@ -3,7 +3,7 @@
 
 import { perLanguage, t } from '../../language/translate.ts';
 import { withoutPlace } from '../../lab/verbs/refusals.ts';
-import { apiProblem, APIS, pageDialect } from '../../lab/dialects.ts';
+import { apiProblem, APIS, pageDialect } from '../../lab/dialects/meanings.ts';
 import type { NodePlace } from '../protocol/browser-lab.ts';
 import {
   clusterProblem,

@@ -1,6 +1,6 @@
 // Tests that a cluster stored in IndexedDB restarts with disks that match its recording, even after its tab dies.
 
-import { pageDialect } from '../../lab/dialects.ts';
+import { pageDialect } from '../../lab/dialects/meanings.ts';
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../../base/rng.ts';

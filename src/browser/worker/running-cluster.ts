@@ -2,7 +2,7 @@
 // event journal, and closing it has the same effect as closing the tab. (determinism.md#reloads-and-crashes)
 
 import { LabCore, type LinkProgress } from '../../lab/core/lab-core.ts';
-import { pageDialect } from '../../lab/dialects.ts';
+import { pageDialect } from '../../lab/dialects/meanings.ts';
 import { mismatchWords } from '../../projections/topics/commands/refusal-words.ts';
 import { isHeavy } from '../../projections/topics/traffic/loads.ts';
 import type { RebaseResult } from '../../sim/rebase.ts';

@@ -12,7 +12,7 @@ import { LONGEST_RULE } from '../../base/flat-rule.ts';
 import * as input from '../../lab/recording/limits.ts';
 import { LINK_LENGTH_MAX } from '../../lab/recording/link-body.ts';
 import { SHARED_LINK_MAX as MOMENT_LINK_MAX } from '../../lab/recording/moment-link.ts';
-import { LINES_MAX } from '../../lab/recording/script.ts';
+import { LINES_MAX } from '../../lab/script-runs/script.ts';
 import * as schedule from '../../schedules/notation/schedule.ts';
 import { FIXES_MAX, PUZZLE_ORDERS_MAX } from '../../puzzles/puzzle.ts';
 import { LONGEST_WAIT } from '../../scenes/scene-format.ts';

@@ -1,6 +1,6 @@
 // Tests that lines act on a key as the kind that it is, refuse twins, and print as lines that read back as themselves.
 import { expect, test } from 'vitest';
-import { dialectOf, MEANINGS, type KeyChoice } from '../dialects.ts';
+import { dialectOf, MEANINGS, type KeyChoice } from '../dialects/meanings.ts';
 import { startInMemory } from '../in-memory/in-memory.ts';
 import type { ClusterLab } from '../lab.ts';
 import { printCommand, printCommandFor } from '../commands/print-command.ts';

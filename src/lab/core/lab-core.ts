@@ -26,7 +26,7 @@ import { openOperations } from '../../projections/topics/cluster/selectors.ts';
 import { worldOnDisks } from '../../projections/fold/world-on-disks.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import type { Dialect } from '../../projections/state/dialect.ts';
-import { meaningsOfEdition } from '../dialects.ts';
+import { meaningsOfEdition } from '../dialects/meanings.ts';
 import { consoleNamesIn } from '../console/world-names.ts';
 import type { Evaluation } from '../conditions/evaluation.ts';
 import type { Upstream } from '../recording/feed.ts';

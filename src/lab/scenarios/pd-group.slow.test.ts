@@ -15,7 +15,7 @@ import type { SettingChanges } from '../../tikv/config.ts';
 import type { PdCall } from '../../tikv/pd/message.ts';
 import { changesOf } from '../../tikv/pd/etcd.ts';
 import type { OutsidePdCall } from '../../tikv/client/outside.ts';
-import { readScript } from '../recording/script.ts';
+import { readScript } from '../script-runs/script.ts';
 
 const WAIT_FOR_PD_LEADER = 'wait until {pdLeader()}';
 

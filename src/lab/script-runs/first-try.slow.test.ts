@@ -3,7 +3,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import { startInMemory } from '../in-memory/in-memory.ts';
-import { readScript } from '../recording/script.ts';
+import { readScript } from './script.ts';
 import { ScriptRun } from './script-run.ts';
 import { openOperations } from '../../projections/topics/cluster/selectors.ts';
 import { heldKeys } from '../../projections/topics/transactions/key-lookup.ts';

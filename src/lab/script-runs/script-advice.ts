@@ -3,7 +3,7 @@
 import { t } from '../../language/translate.ts';
 import { FIRST_EDITION } from '../../tikv/editions.ts';
 import { readLine } from '../console/console.ts';
-import type { Script, ScriptLine } from '../recording/script.ts';
+import type { Script, ScriptLine } from './script.ts';
 import type { ConsoleNames } from '../syntax/console-names.ts';
 
 export function syntaxRemedies(

@@ -1,7 +1,7 @@
 // Tests what a script's header means, and how a script ends if a request has no answer.
 import { expect, test } from 'vitest';
 import { startInMemory } from '../in-memory/in-memory.ts';
-import { readScript, type ScriptChoices } from '../recording/script.ts';
+import { readScript, type ScriptChoices } from './script.ts';
 import { ScriptRun } from './script-run.ts';
 
 const read = (lines: string, choices?: ScriptChoices) =>

@@ -7,7 +7,7 @@ import { beginSettle } from '../core/settle.ts';
 import { quotesNote } from '../syntax/curly-quotes.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
 import { clientWait, InOrder } from './in-order.ts';
-import { inLine, type Script, type ScriptLine } from '../recording/script.ts';
+import { inLine, type Script, type ScriptLine } from './script.ts';
 import { AwaitedRequests } from './unanswered.ts';
 
 type ScriptLab = LabCore & { run(line: string): Promise<RunAnswer> };

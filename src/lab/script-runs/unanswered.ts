@@ -9,7 +9,7 @@ import { openOperations } from '../../projections/topics/cluster/selectors.ts';
 import { txnOf } from '../../projections/topics/transactions/transaction.ts';
 import { txnName } from '../../projections/topics/transactions/txn-words.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
-import { inLine } from '../recording/script.ts';
+import { inLine } from './script.ts';
 
 export class AwaitedRequests {
   /** The number of the line that began each awaited operation. */

@@ -272,7 +272,7 @@ export class Args {
    * words that are left, such a word is a key or a value.
    */
   readKind(needed = 0): void {
-    if (this.#tokens.length - this.#next <= needed) return;
+    if (this.#expectedSlots === null && this.#tokens.length - this.#next <= needed) return;
     const isRaw = !this.isFirstEdition && this.flag('raw');
     const isTxn = this.flag('txn');
     if (isRaw && isTxn) throw new LineProblem(t('Use either --raw or --txn, not both.'), null);

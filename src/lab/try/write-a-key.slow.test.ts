@@ -8,7 +8,7 @@ import { replayOn } from '../../sim/replay.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { PAGE_SETTINGS } from '../../tikv/config.ts';
 import { keysCreatedBy, spaceOfRequest } from '../../tikv/client/request.ts';
-import { MEANINGS, pageDialect } from '../dialects.ts';
+import { MEANINGS, pageDialect } from '../dialects/meanings.ts';
 import { startInMemory } from '../in-memory/in-memory.ts';
 import type { ClusterLab } from '../lab.ts';
 import { firstWrites } from '../sample-data/sample-writes.ts';

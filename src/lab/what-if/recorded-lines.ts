@@ -5,7 +5,7 @@ import type { Command } from '../../sim/command.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { isPlain, spaceOfRequest } from '../../tikv/client/request.ts';
 import { printCommand, printCommandFor } from '../commands/print-command.ts';
-import { meaningsOfEdition } from '../dialects.ts';
+import { meaningsOfEdition } from '../dialects/meanings.ts';
 
 export type LinePrinter = (command: Command) => string;
 

@@ -1,4 +1,4 @@
-// Defines what console lines, buttons and conditions mean where they could mean several things. `lab/dialects.ts` has
+// Defines what console lines, buttons and conditions mean where they could mean several things. `lab/dialects/meanings.ts` has
 // the dialect of each edition and format.
 
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';
-import { pageDialect } from '../../lab/dialects.ts';
+import { pageDialect } from '../../lab/dialects/meanings.ts';
 import { runOpening } from '../../lab/sample-data/sample-writes.ts';
 import { replayedLab } from '../../lab/in-memory/memory-histories.ts';
 import { startInMemory } from '../../lab/in-memory/in-memory.ts';

@@ -3,7 +3,7 @@
 
 import { equalPlain } from '../../base/plain.ts';
 import { printTry } from '../../lab/commands/print-try-request.ts';
-import { pageDialect } from '../../lab/dialects.ts';
+import { pageDialect } from '../../lab/dialects/meanings.ts';
 import { runOpening } from '../../lab/sample-data/sample-writes.ts';
 import { replayedLab } from '../../lab/in-memory/memory-histories.ts';
 import type { ClusterLab } from '../../lab/lab.ts';

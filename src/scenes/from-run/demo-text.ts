@@ -1,7 +1,7 @@
 // Writes a demo's steps as a Playwright test.
 // Untranslated file: it writes a program.
 
-import { meaningsOfEdition } from '../../lab/dialects.ts';
+import { meaningsOfEdition } from '../../lab/dialects/meanings.ts';
 import type { LinkedMoment } from '../../lab/recording/moment-link.ts';
 import { WITHIN_MAX } from '../../lab/syntax/argument-limits.ts';
 import { decimal } from '../../lab/syntax/print-duration.ts';

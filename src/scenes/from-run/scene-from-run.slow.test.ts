@@ -2,7 +2,7 @@
 
 // @ci
 import { expect, test } from 'vitest';
-import { pageDialect } from '../../lab/dialects.ts';
+import { pageDialect } from '../../lab/dialects/meanings.ts';
 import type { ClusterLab } from '../../lab/lab.ts';
 import { runOpening } from '../../lab/sample-data/sample-writes.ts';
 import { replicaKey } from '../../projections/pictures/cluster/replica-keys.ts';

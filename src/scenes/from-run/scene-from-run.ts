@@ -3,7 +3,7 @@
 
 import { assert, must } from '../../base/assert.ts';
 import { textOf, type Bytes } from '../../base/bytes.ts';
-import { dialectOf, LESSON_FORMATS } from '../../lab/dialects.ts';
+import { dialectOf, LESSON_FORMATS } from '../../lab/dialects/meanings.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { t } from '../../language/translate.ts';
 import { familyOf, type ViewName } from '../../projections/pictures/views/names.ts';

@@ -3,7 +3,7 @@
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { MEANINGS } from '../../lab/dialects.ts';
+import { MEANINGS } from '../../lab/dialects/meanings.ts';
 import { forkPoint } from '../../lab/in-memory/fork.ts';
 import { startInMemory } from '../../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../../lab/lab.ts';

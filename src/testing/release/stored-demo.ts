@@ -1,7 +1,7 @@
 // Exports a run as a demo, and plays such a demo on an in-memory cluster instead of the page.
 
 import { strictEqual } from 'node:assert';
-import { pageDialect } from '../../lab/dialects.ts';
+import { pageDialect } from '../../lab/dialects/meanings.ts';
 import { runOpening } from '../../lab/sample-data/sample-writes.ts';
 import { startInMemory } from '../../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../../lab/lab.ts';

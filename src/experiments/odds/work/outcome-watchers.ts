@@ -21,7 +21,7 @@ import {
   type SplitVoteOutcome,
   type ElectedOutcome,
 } from './outcome.ts';
-import { meaningsOfEdition } from '../../../lab/dialects.ts';
+import { meaningsOfEdition } from '../../../lab/dialects/meanings.ts';
 import type { Dialect } from '../../../projections/state/dialect.ts';
 
 /** Declared here because the DOM and Node types are not available in this layer, although every runtime has the function. */

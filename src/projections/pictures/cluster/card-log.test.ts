@@ -6,7 +6,7 @@ import { listener } from '../../../testing/harness/drivers/listener.ts';
 import type { World } from '../../state/world.ts';
 import { openRowsOf } from './cards.ts';
 import { replicaTableOf } from './rows.ts';
-import { MEANINGS } from '../../../lab/dialects.ts';
+import { MEANINGS } from '../../../lab/dialects/meanings.ts';
 import { firstVisit } from '../../../testing/harness/drivers/new-user.ts';
 
 function labelsIn(world: World, cells: number): string[] | undefined {

@@ -8,7 +8,7 @@ import { StepsUser } from '../../../testing/harness/drivers/steps-user.ts';
 import { tableProblems } from '../../../testing/harness/oracles/steps-oracle.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 import type { StepsTable } from './steps-table.ts';
-import { MEANINGS } from '../../../lab/dialects.ts';
+import { MEANINGS } from '../../../lab/dialects/meanings.ts';
 
 const USER_COUNT = process.env['LOOM_VISITORS'];
 const FIRST = Number(process.env['LOOM_SEED'] ?? 1);

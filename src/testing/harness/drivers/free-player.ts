@@ -1,7 +1,7 @@
 // Simulates a random user exploring the cluster with buttons, faults, console lines, Undo and reloads, and realistic
 // pauses in between.
 
-import { pageDialect } from '../../../lab/dialects.ts';
+import { pageDialect } from '../../../lab/dialects/meanings.ts';
 import { below, between, newRng, pick, type Rng } from '../../../base/rng.ts';
 import { runOpening } from '../../../lab/sample-data/sample-writes.ts';
 import { startInMemory } from '../../../lab/in-memory/in-memory.ts';

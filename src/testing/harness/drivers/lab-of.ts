@@ -1,6 +1,6 @@
 // Wraps `startInMemory` with the defaults that most tests need, and runs console lines on the resulting lab.
 
-import { MEANINGS, pageDialect } from '../../../lab/dialects.ts';
+import { MEANINGS, pageDialect } from '../../../lab/dialects/meanings.ts';
 import { replayedLab } from '../../../lab/in-memory/memory-histories.ts';
 import { startInMemory, type InMemory } from '../../../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../../../lab/lab.ts';

@@ -1,6 +1,6 @@
 // Runs a cluster and collects the narrator's headlines, along with any errors that the test oracle finds in them.
 
-import { pageDialect } from '../../../lab/dialects.ts';
+import { pageDialect } from '../../../lab/dialects/meanings.ts';
 import { firstWrites } from '../../../lab/sample-data/sample-writes.ts';
 import { NEWEST_EDITION } from '../../../tikv/editions.ts';
 import { ClusterLab } from '../../../lab/lab.ts';

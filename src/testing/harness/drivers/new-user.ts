@@ -1,6 +1,6 @@
 // Simulates a new user's first session without a page: the initial cluster, and the tour's button.
 
-import { pageDialect } from '../../../lab/dialects.ts';
+import { pageDialect } from '../../../lab/dialects/meanings.ts';
 import type { Dialect } from '../../../projections/state/dialect.ts';
 import { must } from '../../../base/assert.ts';
 import { printTry } from '../../../lab/commands/print-try-request.ts';

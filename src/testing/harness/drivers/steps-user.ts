@@ -25,7 +25,7 @@ import { tableProblems } from '../oracles/steps-oracle.ts';
 import { StepsTruth } from '../oracles/steps-truth.ts';
 import { labOfRecording } from './lab-of.ts';
 import { firstVisit } from './new-user.ts';
-import { pageDialect } from '../../../lab/dialects.ts';
+import { pageDialect } from '../../../lab/dialects/meanings.ts';
 import type { Dialect } from '../../../projections/state/dialect.ts';
 
 const ROUNDS = 3;

@@ -15,7 +15,7 @@ import { FIRST_EDITION } from '../../tikv/editions.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import type { Dialect } from '../../projections/state/dialect.ts';
 import { usesTransaction } from '../console/uses-transaction.ts';
-import { apiProblem, APIS, dialectOf, meaningsOfEdition } from '../dialects.ts';
+import { apiProblem, APIS, dialectOf, meaningsOfEdition } from '../dialects/meanings.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import {
   clusterProblem,
@@ -24,7 +24,7 @@ import {
   refuse,
   seedProblem,
   type Read,
-} from './recording-format.ts';
+} from '../recording/recording-format.ts';
 
 export interface Script {
   /** The engine version that the script asks for, or null for the newest. */

@@ -1,10 +1,10 @@
 // The one table of what each edition and format implies for kinds of keys, waiting and comparisons. Readers apply it,
 // and other code sees only the resulting `Dialect`.
 
-import { t } from '../language/translate.ts';
-import { LIBRARY_DIALECT, type Dialect } from '../projections/state/dialect.ts';
-import { NEWEST_EDITION } from '../tikv/editions.ts';
-import type { KeySpace } from '../tikv/raftstore/key-space.ts';
+import { t } from '../../language/translate.ts';
+import { LIBRARY_DIALECT, type Dialect } from '../../projections/state/dialect.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 
 export const APIS: readonly KeySpace[] = ['raw', 'txn'];
 

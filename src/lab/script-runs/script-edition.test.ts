@@ -4,7 +4,7 @@ import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { printCommand } from '../commands/print-command.ts';
 import { readLine } from '../console/console.ts';
 import { startInMemory } from '../in-memory/in-memory.ts';
-import { KEY_BYTES_MAX } from './limits.ts';
+import { KEY_BYTES_MAX } from '../recording/limits.ts';
 import { readScript } from './script.ts';
 
 const NAMES = { nodes: ['pd1', 's1', 's2', 's3', 'c1'], regions: [1] };
