@@ -2,6 +2,7 @@
 
 import { expect, freshTest, test } from './support/test.ts';
 import { labOfRecording, runAll } from '../src/testing/harness/drivers/lab-of.ts';
+import { pageDialect } from '../src/lab/dialects.ts';
 import { servePage } from '../src/cli/playground/page-server.ts';
 import { testPlayground } from '../src/testing/playground/test-playground.ts';
 import { noticeBar } from './support/bench.ts';
@@ -16,6 +17,7 @@ test('settle stops at the same time on workers as in Node', async ({ page }) => 
   await openStopped(page, '?seed=7&host=workers');
   await run(page, 'wait 4s');
   const inNode = await labOfRecording(await page.evaluate(() => window.lab.export()));
+  inNode.dialect = pageDialect();
   for (const step of STEPS) {
     await runAll(inNode, [step, 'settle']);
     await run(page, step);
