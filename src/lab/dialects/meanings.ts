@@ -63,7 +63,9 @@ export const pageDialect = (edition?: number, api?: KeyChoice['api']): Dialect =
 export function apiProblem(api: unknown, edition: number | null | undefined): string | null {
   if (api === undefined || api === null) return null;
   if (!APIS.some((each) => each === api))
-    return t('`{word}` is not a kind of key. Use raw or txn.', { word: String(api) });
+    return t('`{word}` is not a kind of key. Use raw or txn.', {
+      word: typeof api === 'string' ? api : JSON.stringify(api),
+    });
   const fixed = meaningsOfEdition(edition).dialect.api;
   return fixed === null || fixed === api
     ? null

@@ -41,7 +41,7 @@ export function lineStart(lab: LabCore, line: string): LineStart | null {
   const read = readLine(line, lab.names(), lab.edition);
   if (!read.ok || !['command', 'try', 'undo'].includes(read.action.type)) return null;
   const { now, commands } = lab.conductor;
-  return { at: now, commands: commands.length, isBackground: read.background === true };
+  return { at: now, commands: commands.length, isBackground: read.background };
 }
 
 /** Returns the condition that the line which has just run has taken effect. */

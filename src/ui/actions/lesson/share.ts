@@ -39,8 +39,10 @@ export function embedMoment(query: string, at: number, warning: string | null = 
 
 export function showLessonLink(scene: Scene, address: string): void {
   // The student's copy needs the console's verbs, which the first screen must not wait for.
-  const save = async () =>
-    saveScene((await import('../../../scenes/for-students.ts')).forClass(scene));
+  const save = (): void =>
+    void import('../../../scenes/for-students.ts').then(({ forClass }) =>
+      saveScene(forClass(scene)),
+    );
   void copy({
     text: address,
     title: t('Link to this lesson'),
