@@ -11,10 +11,15 @@ import type { Micros } from '../tikv/ids.ts';
 import { withPlainSpaces } from './program.ts';
 import { clock } from '../projections/state/format.ts';
 import { lineText } from '../projections/topics/wording/line.ts';
+import { printCommand } from '../lab/commands/print-command.ts';
+import { faultOf } from '../sim/commands/all.ts';
+import { isSetup } from '../sim/mark.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { ClusterLab } from '../lab/lab.ts';
 import type { RunAnswer } from '../lab/verbs/answers.ts';
 import { RecordNumbers } from '../projections/explanations/triggers/record-numbers.ts';
+
+type IssuedLine = Pick<Extract<RunAnswer, { kind: 'command' }>, 'record' | 'line' | 'op'>;
 
 interface TrackedCommand {
   readonly record: number;
@@ -41,6 +46,8 @@ export class EffectPrinter {
   readonly #sources = new Map<number, string>();
   /** The ends of requests, which can come too late to be among their first effects. */
   readonly #ends = new Map<number, Effect>();
+  /** The faults and repairs that the current action has issued so far. */
+  #action: { readonly record: number; readonly line: string }[] = [];
   /** Splits and catch-ups before this record have been printed. */
   #printedUntil = 0;
 
@@ -49,6 +56,11 @@ export class EffectPrinter {
     this.#numbers.take(record);
     listRecord(this.#list, world, record);
     const { n, at, event } = record;
+    if (event.type === 'command/given') {
+      if (record.mark?.continues !== true) this.#action = [];
+      if (faultOf(event.command) !== null && !isSetup(record))
+        this.#action.push({ record: n, line: printCommand(event.command) });
+    }
     if (event.type !== 'client/op-ended') return;
     const line = this.#list.lines.at(-1);
     // The line for a commit or rollback comes from the end of its transaction, which is the record before.
@@ -57,8 +69,15 @@ export class EffectPrinter {
       this.#ends.set(event.op, { n: line.n, at, text: lineText(line) });
   }
 
+  /** Starts tracking the faults and repairs that came before the last command of a line such as `restart all`, and returns their lines. */
+  issuedWith(last: IssuedLine): string[] {
+    const earlier = this.#action.filter(({ record }) => record < last.record);
+    for (const each of earlier) this.follow({ ...each, op: null });
+    return earlier.map(({ line }) => line);
+  }
+
   /** Starts tracking this command's effects. */
-  follow({ record, line, op }: Extract<RunAnswer, { kind: 'command' }>): void {
+  follow({ record, line, op }: IssuedLine): void {
     if (op !== null) this.#sources.set(op, line);
     this.#tracked.push({
       record,

@@ -112,6 +112,16 @@ test('a script that ends without an answer fails at that line', async () => {
   expect(err).toMatch(/^Line 4: The script ended before this line got its answer/);
 });
 
+test('a run shows every restart of `restart all`, a blocked line, and a scan of all keys', async () => {
+  const lines =
+    'put a 1; kill s1; kill s2; restart all; begin pessimistic; lock a; c2: put a 2; commit; scan';
+  writeFileSync(file('all.loom'), lines.replaceAll('; ', '\n'));
+  expect(await runCli('run', file('all.loom'))).toBe(0);
+  expect(out).toMatch(/You started S1[^]*You started S2/);
+  expect(out).toContain('c2 waits for A’s lock on a. The script goes on.');
+  expect(out).toMatch(/c1 scanned: a = 2 {2}\(scan/);
+});
+
 test('the history has plain operations on transactional keys, and says which it skipped', async () => {
   writeFileSync(file('h.loom'), 'put a 1\nput b 1\nbegin\nput b 2\ncommit\nget a\nget b\n');
   expect(await runCli('run', file('h.loom'), '--quiet', '--history', file('h.json'))).toBe(0);

@@ -39,6 +39,7 @@ import { historiesInMemory } from '../lab/in-memory/memory-histories.ts';
 import { TerminalProgress } from './progress.ts';
 import { readScript, setSetting, type Script } from '../lab/script-runs/script.ts';
 import { syntaxRemedies } from '../lab/script-runs/script-advice.ts';
+import { blockedWords } from '../lab/script-runs/unanswered.ts';
 import { ScriptRun } from '../lab/script-runs/script-run.ts';
 import { ExitError, readOptions, rejectProblem, usageError } from './exit-error.ts';
 import { SCRIPT_OPTIONS, scriptChoices, type ScriptFlags } from './script-options.ts';
@@ -226,11 +227,14 @@ async function runScript(script: Script, plan: Plan, readers: RunReaders): Promi
       continue;
     }
     if (answer.kind === 'command') {
+      for (const earlier of printer.issuedWith(answer)) say(`${time}  ${earlier}`);
       say(`${time}  ${answer.line}${answer.op === null ? '' : `  (operation ${answer.op})`}`);
       if (answer.note) for (const line of answer.note.split('\n')) say(`${' '.repeat(11)}${line}`);
       printer.follow(answer);
     } else say(`${time}  ${answer.kind === 'text' ? answer.text : text.trim()}`);
     for (const effect of printer.news(lab)) say(effect);
+    const blocked = answer.kind === 'command' && script.waits && blockedWords(lab.world, answer.op);
+    if (blocked) say(`${' '.repeat(11)}${blocked} The script goes on.`);
   }
   const unanswered = await run.finish();
   for (const effect of readers.printer?.news(lab) ?? []) say(effect);

@@ -9,6 +9,7 @@ import { openOperations } from '../../projections/topics/cluster/selectors.ts';
 import { txnOf } from '../../projections/topics/transactions/transaction.ts';
 import { txnName } from '../../projections/topics/transactions/txn-words.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import type { NodeId } from '../../tikv/ids.ts';
 import { inLine } from './script.ts';
 
 export class AwaitedRequests {
@@ -55,13 +56,25 @@ export class AwaitedRequests {
 export function unansweredReason(world: World, { client }: Operation): string | null {
   const status = clientStatus(world, client);
   if (status.type === 'blocked')
-    return t('{client} waits for {txn}’s lock on {key}. Commit or roll back that transaction.', {
-      client,
-      txn: txnName(world, status.lockTs),
-      key: shown(status.key),
-    });
+    return paragraph([lockWaitWords(world, client), t('Commit or roll back that transaction.')]);
   if (status.type === 'held') return t('Its commit is held. To finish it, add: continue --all');
   return world.nodes[client]?.status === 'paused'
     ? t('{client} is paused. To let it finish, add: resume {client}', { client })
     : null;
+}
+
+/** Says whose lock the operation waits for, or returns null if it has ended or its client is not blocked. */
+export function blockedWords(world: World, op: number | null): string | null {
+  const open = openOperations(world).find((each) => each.op === op);
+  return open === undefined ? null : lockWaitWords(world, open.client);
+}
+
+function lockWaitWords(world: World, client: NodeId): string | null {
+  const status = clientStatus(world, client);
+  if (status.type !== 'blocked') return null;
+  return t('{client} waits for {txn}’s lock on {key}.', {
+    client,
+    txn: txnName(world, status.lockTs),
+    key: shown(status.key),
+  });
 }

@@ -133,7 +133,7 @@ export const DATA_VERBS: readonly Verb[] = [
   },
   {
     usage:
-      'scan FROM [TO] [limit N] [--reverse] [--keys-only] [--path lease|read-index|replica] [--store STORE] [--raw|--txn]',
+      'scan [FROM [TO] [limit N]] [--reverse] [--keys-only] [--path lease|read-index|replica] [--store STORE] [--raw|--txn]',
     what: () =>
       t(
         "Reads keys and values from one key up to another, which is not included. '''' is the first key; without a limit it returns at most {limit} pairs. --reverse reads the same range from its end. Both flags are for raw keys only.",
@@ -381,7 +381,7 @@ export const TXN_VERBS: readonly Verb[] = [
     key: key(args),
   })),
   inTxn(
-    { usage: `scan FROM [TO] [limit N] ${PATH_USAGE}`, example: 'scan a z limit 10' },
+    { usage: `scan [FROM [TO] [limit N]] ${PATH_USAGE}`, example: 'scan a z limit 10' },
     (args) => ({ ...pathOf(args), ...scanOf(args), type: 'txn-scan' }),
   ),
 ];
@@ -400,6 +400,7 @@ function waitOf(token: Token): number {
 }
 
 function scanOf(args: Args): { from: Bytes; to: Bytes; limit: number } {
+  if (args.done) return { from: '', to: '', limit: SCAN_LIMIT };
   const from = args.key('first-key').bytes;
   args.has('to');
   if (args.has('limit')) return { from, to: '', limit: args.count('limit', SCAN_LIMIT_MAX) };
