@@ -79,7 +79,7 @@ test.each([
 
 test('run --commands only numbers the commands', async () => {
   const path = folderWith({ script: 'kill s2\nwait 5ms\nrestart s2' });
-  const { out } = await loom('run --commands', path('script'));
+  const { out } = await loom('run --manual-time --commands', path('script'));
   expect(out).toMatch(/^ +1 +0\.000 +kill s2\n +2 +0\.005 +restart s2\n$/);
 });
 

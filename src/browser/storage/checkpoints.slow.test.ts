@@ -73,7 +73,7 @@ test('a reload replays only what follows the checkpoint, and reaches the same st
   expect(here.lab.world.records).toBeGreaterThan(records);
   // A full replay from the first record must give the same journal, cluster state and invariant checker state.
   const recording = here.lab.conductor.recording();
-  const lab2 = new ClusterLab({ loom: '0', build: 'same' });
+  const lab2 = new ClusterLab({ loom: '0', build: 'same', dialect: here.lab.dialect });
   const judging = new Judging(() => new InvariantMonitor());
   const onRecords = (batch: readonly JournalRecord[]): void => {
     lab2.take(batch);

@@ -215,11 +215,8 @@ test('data from before the new history is still visible', async () => {
   for (const history of ['skipped', 'replayed'] as const) {
     const room = await stored.open(history);
     await run(room, "wait until {leader('r1')}", 'put later 1', 'wait 1s');
-    const data = room.running?.lab.world.regions[1]?.data;
-    expect(data).toEqual([
-      ['later', '1'],
-      ['precious', 'gold'],
-    ]);
+    const values = room.running?.lab.evaluate("[key('later').value, key('precious').value]");
+    expect(values).toMatchObject({ value: ['1', 'gold'] });
     expect(await run(room, 'mvcc t')).toMatch('Put = 7');
     await stored.close();
   }

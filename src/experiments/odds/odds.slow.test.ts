@@ -1,6 +1,7 @@
 // Tests the Odds search on real runs. The search finds the random draws that decided an outcome.
 
 import { describe, expect, test } from 'vitest';
+import { MEANINGS } from '../../lab/dialects/meanings.ts';
 import { must } from '../../base/assert.ts';
 import { doJob, ThreadPool } from '../../base/thread-pool.ts';
 import type { InMemory } from '../../lab/in-memory/in-memory.ts';
@@ -351,7 +352,7 @@ test.each([
 });
 
 test('a continuation converts its own values of the sample keys', LONG, async () => {
-  const lab = await firstVisit(1);
+  const lab = await firstVisit(1, undefined, MEANINGS.early.dialect);
   await runAll(lab, ['join c2', 'wait 1s', 'c2: get ann', 'wait 1s', 'put ann 1', 'c2: put ann 2']);
   await runAll(lab, ['wait 1s', 'try split', 'wait 1s']);
   const { question } = await scanOrThrow(lab, "key('ann').value == '1'");

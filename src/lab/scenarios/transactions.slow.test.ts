@@ -2,6 +2,7 @@
 // are, and a reader can resolve whatever a dead client leaves behind.
 // @ci
 import { describe, expect, test } from 'vitest';
+import { MEANINGS } from '../dialects/meanings.ts';
 import { below, between, newRng, type Rng } from '../../base/rng.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';
@@ -12,7 +13,11 @@ import { startInMemory } from '../in-memory/in-memory.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 async function labOf(seed = 7): Promise<ClusterLab> {
-  const lab = await startInMemory({ seed, cluster: { clients: 3 } });
+  const lab = await startInMemory({
+    seed,
+    cluster: { clients: 3 },
+    dialect: MEANINGS.early.dialect,
+  });
   await lab.until("leader('r1')");
   return lab;
 }

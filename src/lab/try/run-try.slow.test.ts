@@ -1,6 +1,7 @@
 // @ci
 // Tests the tour and the one-click `try` actions, including how they convert the raw sample keys to transactional keys.
 import { expect, test } from 'vitest';
+import { MEANINGS } from '../dialects/meanings.ts';
 import { storyOf } from '../../projections/explanations/story/story.ts';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
 import { openRowsOf } from '../../projections/pictures/cluster/cards.ts';
@@ -14,6 +15,8 @@ import {
   undoNewest,
 } from '../../testing/harness/drivers/new-user.ts';
 import type { ClusterLab } from '../lab.ts';
+
+const earlyVisit = (seed: number) => firstVisit(seed, undefined, MEANINGS.early.dialect);
 
 /** Runs a read, and returns its value or its space-separated keys and values. */
 async function query(lab: ClusterLab, line: string) {
@@ -48,7 +51,7 @@ test('the five-click tour ends with a transfer that survives a kill', async () =
 });
 
 test('the raw key ann is 100 until an action converts the sample keys, and again after Undo', async () => {
-  const lab = await firstVisit(1);
+  const lab = await earlyVisit(1);
   expect(await undoNewest(lab)).toMatchObject({ kind: 'nothing-to-undo' });
   await pressNext(lab);
   expect(await query(lab, 'get ann')).toBe('100');
@@ -65,7 +68,7 @@ test('the raw key ann is 100 until an action converts the sample keys, and again
 });
 
 test('a conversion keeps the latest values and leaves the user’s own keys alone', async () => {
-  const lab = await firstVisit(2);
+  const lab = await earlyVisit(2);
   await runAll(lab, [
     'begin',
     'put bob 5',
@@ -92,7 +95,7 @@ test.each([
   [['isolate c1'], /c1 cannot reach S\d/],
   [['hold MsgAppend'], /could not prepare the keys.*Nothing has changed/],
 ])('after %j, an action explains why it cannot run and changes nothing', async (faults, reason) => {
-  const lab = await firstVisit(3);
+  const lab = await earlyVisit(3);
   await runAll(lab, faults);
   const before = lab.export();
   for (const line of ['try split', 'try move', 'try conflict'])
@@ -122,7 +125,7 @@ test.each([1, 3, 7])(
 );
 
 test('command annotations survive export and packing, and do not affect the hash', async () => {
-  const lab = await firstVisit(6);
+  const lab = await earlyVisit(6);
   await runAll(lab, ['try split', 'wait 1s']);
   const { records } = lab.events();
   expect(unpackRecords(packRecords(records))).toEqual(records);
@@ -132,13 +135,13 @@ test('command annotations survive export and packing, and do not affect the hash
 });
 
 test('a command sent right after an action waits for the whole action', async () => {
-  const lab = await firstVisit(7);
+  const lab = await earlyVisit(7);
   await Promise.all([lab.run('try split'), lab.run('wait 2s')]);
   expect(Object.keys(lab.world.regions)).toHaveLength(2);
 });
 
 test('a split interrupted by a reload is reported as lost, and its boundary is not drawn', async () => {
-  const lab = await firstVisit(7);
+  const lab = await earlyVisit(7);
   await runAll(lab, ['try split', 'wait 45ms']);
   const { world } = lab;
   const options = {
@@ -158,7 +161,7 @@ test('a split interrupted by a reload is reported as lost, and its boundary is n
 });
 
 test('after the client dies past the commit point, the tour reads zoe and does not pay twice', async () => {
-  const lab = await firstVisit(4);
+  const lab = await earlyVisit(4);
   while (tourNow(lab).step.type !== 'end' && lab.now() < 40_000) {
     if (!tourNow(lab).isLocked) await pressNext(lab);
     else await runAll(lab, ["wait until {txn('A').phase == 'committing'}", 'kill c1']);

@@ -65,12 +65,12 @@ test('snapshot reads, scans and a write conflict', SLOW, async () => {
   ]);
   expect(await checkSuggestions(scene)).toMatchInlineSnapshot(`
     [
-      "c1 starts A now (optimistic). What does A read for ann? It must wait / It finds none / [It reads 100] | A read ann = 100. A started at timestamp 7, and got ann’s newest version, from 4. | A transaction reads what was committed before its start timestamp. (mvcc/version-visible)",
-      "What does A read for bob? It must wait / It reads 120 / [It reads 70] | A started at timestamp 7, and got bob’s newest version, from 4. B had not committed, so the read could not see its write. B wrote 120, but had not committed it. | A transaction reads what was committed before its start timestamp. (mvcc/version-visible)",
+      "c1 starts A now (optimistic). What does A read for ann? It must wait / It finds none / [It reads 100] | A read ann = 100. A started at timestamp 7, and got ann’s newest version, from 2½. | A transaction reads what was committed before its start timestamp. (mvcc/version-visible)",
+      "What does A read for bob? It must wait / It reads 120 / [It reads 70] | A started at timestamp 7, and got bob’s newest version, from 3½. B had not committed, so the read could not see its write. B wrote 120, but had not committed it. | A transaction reads what was committed before its start timestamp. (mvcc/version-visible)",
       "B asks to commit. Does it commit? [It commits] / It fails / It must wait | No other transaction has changed bob, cat and ann since B began. | An optimistic commit checks only the keys that it writes or locks. (txn/write-conflict)",
-      "A scans the keys. What does it read for cat? It must wait / [It finds none] / It reads 5 | A found no value for cat. A started at timestamp 7, and cat did not exist then. B inserted cat at 9, too late for this read. However often it scans, a snapshot shows no phantom. | A transaction reads what was committed before its start timestamp. (mvcc/version-visible)",
+      "A scans the keys. What does it read for cat? It must wait / [It finds none] / It reads 5 | A found no value for cat. A started at timestamp 7, and cat did not exist then. B inserted cat at 11, too late for this read. However often it scans, a snapshot shows no phantom. | A transaction reads what was committed before its start timestamp. (mvcc/version-visible)",
       "What does A read for ann? It reads 1 / It reads 100 / [It reads 110] / It must wait | A changed ann itself, and its own buffered write comes before any version in its snapshot. | A transaction sees its own writes, even before it commits. (undefined)",
-      "A asks to commit. Does it commit? It commits / [It fails] / It must wait | A did not commit. A started at 7, and B changed ann at 9. | A commit fails if another transaction has written or locked one of its keys since it began. (txn/write-conflict)",
+      "A asks to commit. Does it commit? It commits / [It fails] / It must wait | A did not commit. A started at 7, and B changed ann at 11. | A commit fails if another transaction has written or locked one of its keys since it began. (txn/write-conflict)",
     ]
   `);
 });
@@ -92,14 +92,14 @@ test('locking reads that wait, deadlock and get the newest value', SLOW, async (
   ]);
   expect(await checkSuggestions(scene)).toMatchInlineSnapshot(`
     [
-      "c1 starts A now (lock reads too). A asks to lock and read joe. What does it read? It must wait / It finds none / [It reads 30] | A read joe = 30. This locking read ignored the snapshot, and got joe’s newest version, from 4. | A locking read waits until the key is free, and then gets its newest committed value. (txn/lock-blocks-write)",
+      "c1 starts A now (lock reads too). A asks to lock and read joe. What does it read? It must wait / It finds none / [It reads 30] | A read joe = 30. This locking read ignored the snapshot, and got joe’s newest version, from 4½. | A locking read waits until the key is free, and then gets its newest committed value. (txn/lock-blocks-write)",
       "A scans the keys. What does it read for bob? It reads 70 / [It must wait] / It is refused / It reads 120 | A must wait. B holds the lock on bob. B wrote 120, but had not committed it. | A locking read waits until the key is free, and then gets its newest committed value. (txn/lock-blocks-write)",
       "B asks to lock and read joe. What does it read? It finds none / It reads 30 / It must wait / [It is refused] | B is refused. A has locked joe, and waiting for it would be a deadlock. | A request that would create a cycle of waiting transactions is rejected. (txn/deadlock)",
-      "Suppose c2 asked to roll back its transaction. What does A read for ann? [It reads 100] / It must wait / It finds none | A read ann = 100. This locking read ignored the snapshot, and got each key’s newest version: ann from 4 and bob from 4. | A locking read waits until the key is free, and then gets its newest committed value. (txn/lock-blocks-write)",
+      "Suppose c2 asked to roll back its transaction. What does A read for ann? [It reads 100] / It must wait / It finds none | A read ann = 100. This locking read ignored the snapshot, and got each key’s newest version: ann from 2½ and bob from 3½. | A locking read waits until the key is free, and then gets its newest committed value. (txn/lock-blocks-write)",
       "A asks to commit. Does it commit? It must wait / [It commits] / It fails | A is committed. A had already locked joe, ann, bob and eve, so its commit could meet no conflict. | A pessimistic transaction meets its conflicts when it locks, not when it commits. (txn/lock-blocks-write)",
-      "c1 starts C now (read committed). What does C read for ann? [It reads 100] / It must wait / It finds none | This read took the fresh timestamp 19, and got ann’s newest version, from 4. | Under read committed, each read sees what was committed before that read. (mvcc/version-visible)",
-      "What does C read for ann? It must wait / It reads 100 / [It reads 7] | This read took the fresh timestamp 22, and got ann’s newest version, from 21. D committed that after C started at 18. | Under read committed, each read sees what was committed before that read. (mvcc/version-visible)",
-      "What does D read for ann? [It reads 7] / It must wait / It reads 100 | This read took the fresh timestamp 23, and got ann’s newest version, from 21. | Without a transaction, each read sees every write that came before it. (mvcc/version-visible)",
+      "c1 starts C now (read committed). What does C read for ann? [It reads 100] / It must wait / It finds none | This read took the fresh timestamp 21, and got ann’s newest version, from 2½. | Under read committed, each read sees what was committed before that read. (mvcc/version-visible)",
+      "What does C read for ann? It must wait / It reads 100 / [It reads 7] | This read took the fresh timestamp 24, and got ann’s newest version, from 23. D committed that after C started at 20. | Under read committed, each read sees what was committed before that read. (mvcc/version-visible)",
+      "What does D read for ann? [It reads 7] / It must wait / It reads 100 | This read took the fresh timestamp 25, and got ann’s newest version, from 23. | Without a transaction, each read sees every write that came before it. (mvcc/version-visible)",
       "C asks to commit. Does it commit? [It commits] / It fails / It must wait | C wrote nothing. | A transaction that only reads has nothing that could conflict. (undefined)",
     ]
   `);
@@ -123,9 +123,9 @@ test('held commits: one that is waited for, and one whose client dies', SLOW, as
   expect(await checkSuggestions(scene)).toMatchInlineSnapshot(`
     [
       "B asks to commit. Does it commit? It fails / [It must wait] / It commits | B must wait. A holds the lock on ann. | A commit must lock its keys, and a key has only one lock at a time. (txn/lock-blocks-write)",
-      "Suppose we let c1 finish its commit. Does B commit? It commits / [It fails] / It must wait | B did not commit. B started at 8, and A changed ann at 11. | A commit fails if another transaction has written or locked one of its keys since it began. (txn/write-conflict)",
+      "Suppose we let c1 finish its commit. Does B commit? It commits / [It fails] / It must wait | B did not commit. B started at 9, and A changed ann at 13. | A commit fails if another transaction has written or locked one of its keys since it began. (txn/write-conflict)",
       "Suppose we let c1 finish its commit. Does A commit? [It commits] / It fails / It must wait | A is committed. A had its locks on ann, and nobody had rolled it back. | Committing the primary commits the whole transaction. (txn/primary-first)",
-      "c2 starts D now (optimistic). What does D read for bob? It reads 1 / [It reads 70] / It must wait | D read bob = 70. D started at timestamp 15, and got bob’s newest version, from 4. | A transaction reads what was committed before its start timestamp. (mvcc/version-visible)",
+      "c2 starts D now (optimistic). What does D read for bob? It reads 1 / [It reads 70] / It must wait | D read bob = 70. D started at timestamp 17, and got bob’s newest version, from 3½. | A transaction reads what was committed before its start timestamp. (mvcc/version-visible)",
       "Suppose c2 asked to begin transaction D, then c2 asked to read bob. Does C commit? It commits / [It fails] / It must wait | C did not commit. C’s lock on bob had expired, so c2 rolled it back. | If the primary is not committed and its lock has expired, the transaction never happened. (txn/lock-expired)",
     ]
   `);
@@ -176,7 +176,7 @@ test('a typed run asks too, and no earlier step gives its answer away', SLOW, as
   expect(await checkSuggestions(scene)).toMatchInlineSnapshot(`
     [
       "T2 asks to commit. Does it commit? It fails / It must wait / [It commits] | T2 is committed. No other transaction has changed bob since T2 began. | An optimistic commit checks only the keys that it writes or locks. (txn/write-conflict)",
-      "What does T1 read for bob? It reads 120 / [It reads 70] / It must wait | T1 read bob = 70. T1 started at timestamp 6, so it got bob’s version from 5. T2 changed bob at 8, too late for this read. | A transaction reads what was committed before its start timestamp. (mvcc/version-visible)",
+      "What does T1 read for bob? It reads 120 / [It reads 70] / It must wait | T1 read bob = 70. T1 started at timestamp 5, so it got bob’s version from 3½. T2 changed bob at 7, too late for this read. | A transaction reads what was committed before its start timestamp. (mvcc/version-visible)",
       "T1 asks to commit. Does it commit? It must wait / [It commits] / It fails | T1 wrote nothing. | A transaction that only reads has nothing that could conflict. (undefined)",
     ]
   `);

@@ -138,7 +138,7 @@ export const FILES: Trials = {
     'from Windows': script((n) => `wait 1s${'\r\n'.repeat(n)}`),
   },
   'Virtual time of a script that the page opens': {
-    wait: script((ms) => `stores 1\nwait ${ms}ms\nget a`),
+    wait: script((ms) => `manual-time\nstores 1\nwait ${ms}ms\nget a`),
   },
   'A link to a moment that Loom makes': {
     share: async (n) => refusalOf(writeLink(await padToLength(n, momentWith, anyLink))),

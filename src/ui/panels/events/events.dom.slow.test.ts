@@ -15,7 +15,12 @@ test('the list filters by kind, newest first, and an event leads to its moment a
   expect(page.texts('.event-text')[0]).toContain('S3');
   await toggle('Faults');
   await page.press('{Escape}');
-  expect(page.texts('.event-text')).toEqual(['c1 wrote ann = 1', 'c1 asked to write ann = 1']);
+  expect(page.texts('.event-text')).toEqual([
+    'c1 wrote ann = 1',
+    'S1 checked ann for c1’s write, after a majority confirmed its leadership',
+    'c1 got timestamp 2 for its write',
+    'c1 asked to write ann = 1',
+  ]);
 
   await page.click(page.css('.event-row:last-child button'));
   await page.click('Go there');

@@ -2,6 +2,7 @@
 // statistics for each. LOOM_SEED sets the first seed.
 
 import { expect, test } from 'vitest';
+import { pageDialect } from '../../../lab/dialects/meanings.ts';
 import { runOpening } from '../../../lab/sample-data/sample-writes.ts';
 import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../../../lab/lab.ts';
@@ -93,7 +94,7 @@ test.each(SEEDS)('free play %i becomes a lesson with the same end', SLOW, async 
 
 test.each([
   ['timer', 2042, /^set-timer/],
-  ['handover', 2004, /^transfer-leader|^wait until leader/],
+  ['handover', 2030, /^transfer-leader|^wait until leader/],
   ['new seed', 2007, /^reseed/],
 ])(
   'a hidden %s makes a lesson end with the same leaders as its run',
@@ -117,7 +118,7 @@ test('the search backtracks when its first round misplaces a replica', SLOW, asy
 });
 
 test('a split that had to create keys creates them in the lesson too', SLOW, async () => {
-  const run = await startInMemory({ seed: 1 });
+  const run = await startInMemory({ seed: 1, dialect: pageDialect() });
   for (const line of ['wait 3s', 'try split', 'wait 2s'])
     expect(await run.run(line)).toMatchObject({ ok: true });
   const { lab, text } = await lessonOf(run);

@@ -160,7 +160,7 @@ test('the bank follows a transfer between the pinned accounts, and totals them',
 });
 
 test('with time stopped, arrows choose a message and Enter selects it', async () => {
-  const page = await openView('region', 'hold MsgAppend from s1', 'put ann 1', 'wait 200ms');
+  const page = await openView('region', 'hold MsgAppend from s1', 'put ann 1', 'wait 400ms');
   const focused = () => page.document.activeElement?.getAttribute('data-message');
   const [first, second] = attributes(page, '[data-message]', 'data-message');
   expect(attributes(page, '[data-message]', 'aria-label')).toContain('entry 7, s1 to s2, held');

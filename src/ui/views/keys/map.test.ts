@@ -1,6 +1,7 @@
 // Tests that the key pictures draw what a client actually gets from a real cluster.
 
 import { describe, expect, test } from 'vitest';
+import { MEANINGS } from '../../../lab/dialects/meanings.ts';
 import { must } from '../../../base/assert.ts';
 import { bytesOf } from '../../../base/bytes.ts';
 import { bytesOfPrintable, printable } from '../../../base/printable.ts';
@@ -64,7 +65,7 @@ describe('the ordered map', () => {
   });
 
   test('keeps raw and transactional keys apart, and leaves out what is deleted', async () => {
-    const lab = await startInMemory();
+    const lab = await startInMemory({ dialect: MEANINGS.early.dialect });
     expect(layoutOf(lab, null).rows).toEqual([]);
     await run(lab, 'put zoe 1', 'put bob 2');
     await run(lab, 'begin', 'put ann 3', 'put bob 4', 'put cat 5', 'commit');
