@@ -47,10 +47,8 @@ const basicParser =
       );
     const isTxn = args.kindOf('key' in request ? request.key : null) === 'txn';
     if (!isTxn) return toAction({ type: 'request', client, request });
-    if (isRawOnly(request))
-      throw needsRawKeys(
-        request.type === 'scan' && request.reverse ? 'scan --reverse' : 'scan --keys-only',
-      );
+    const flag = request.type === 'scan' && request.reverse ? '--reverse' : '--keys-only';
+    if (isRawOnly(request)) throw needsRawKeys(`${request.type} ${flag}`);
     return toAction({ type: 'request', client, request: { ...request, space: 'txn' } });
   };
 

@@ -46,9 +46,13 @@ function narrateLockWait(world: World, { op, client, region }: Operation): Narra
     const met = holder.met.findLast((each) => each.op === op);
     if (met === undefined || (met.status ?? 'alive') !== 'alive') continue;
     if (!lockedKeys(holder).includes(met.key)) continue;
-    const names = { txn: client, holder: nameWord(holder.name), key: shown(met.key) };
+    const clause = t('{txn} waits for {holder}’s lock on {key}', {
+      txn: client,
+      holder: nameWord(holder.name),
+      key: shown(met.key),
+    });
     const { what, then } = fitHeadline(
-      t('{clause}.', { clause: t('{txn} waits for {holder}’s lock on {key}', names) }),
+      t('{clause}.', { clause }),
       t('{txn} met a lock.', { txn: client }),
       waitEnd(world, client, holder),
     );

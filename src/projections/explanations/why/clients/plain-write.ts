@@ -54,21 +54,17 @@ export function howWritten(query: Query, traced: TracedOp): AnswerRoot[] {
   const begun = last(query, 'client/autocommit-begun', trace.to, having({ op }));
   const [read] = handlingRecords(query, calls.slice(-1), 'raftstore/read-served');
   if (begun === null || read === undefined || ended?.event.outcome.status !== 'ok') return [];
-  const words = {
-    client: nodeName(client),
-    store: nodeName(read.id.node),
-    key: shown(begun.event.key),
-    ts: tsWord(query.world, begun.event.startTs),
-  };
+  const store = nodeName(read.id.node);
+  const key = shown(begun.event.key);
   const isRepeat = handlingRecords(query, calls.slice(-1), 'raftstore/proposed').length === 0;
   const sentence = isRepeat
     ? t(
         '{store} found that an earlier attempt had already changed {key}, and only confirmed that.',
-        words,
+        { store, key },
       )
     : t(
         '{client} got timestamp {ts} from PD. {store} checked {key} for locks and newer versions, and then needed only one log entry.',
-        words,
+        { client: nodeName(client), ts: tsWord(query.world, begun.event.startTs), store, key },
       );
   return [answer(read, sentence)];
 }
