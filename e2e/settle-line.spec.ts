@@ -2,7 +2,7 @@
 
 import { expect, freshTest, test } from './support/test.ts';
 import { labOfRecording, runAll } from '../src/testing/harness/drivers/lab-of.ts';
-import { pageDialect } from '../src/lab/dialects.ts';
+import { pageDialect } from '../src/lab/dialects/meanings.ts';
 import { servePage } from '../src/cli/playground/page-server.ts';
 import { testPlayground } from '../src/testing/playground/test-playground.ts';
 import { noticeBar } from './support/bench.ts';
