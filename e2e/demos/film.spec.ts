@@ -27,7 +27,7 @@ test('a film waits for conditions, and reports clear errors for ones that it can
   await expect(demo.run('kill s9')).rejects.toThrow('There is no store s9');
   expect(demo.chapters.map(({ title }) => title)).toEqual(['Three computers']);
 
-  // A transaction's keys appear in the picture automatically, and the next raw write removes them.
+  // A transaction's keys appear in the picture automatically, and the next plain write removes them.
   for (const line of ['begin', 'put ann 70', 'put bob 130', 'commit']) await demo.run(line);
   await demo.run('stop');
   await demo.run("wait until {lock('ann') != null && lock('bob') != null}");
@@ -39,7 +39,7 @@ test('a film waits for conditions, and reports clear errors for ones that it can
   await expect(demo.sentence).toContainText('locked');
   await demo.run('wait until {locks().length == 0 && quiet()}');
   await demo.run('put joe 55');
-  await expect(demo.sentence).toContainText('joe is on its way to the leader.');
+  await expect(demo.sentence).toContainText('c1 sends joe to the leader.');
 
   await demo.view('chronicle');
   await expect(demo.loom.locator('.keys[data-view=versions]')).toBeVisible();

@@ -118,7 +118,7 @@ test('a run shows every restart of `restart all`, a blocked line, and a scan of 
   writeFileSync(file('all.loom'), lines.replaceAll('; ', '\n'));
   expect(await runCli('run', file('all.loom'))).toBe(0);
   expect(out).toMatch(/You started S1[^]*You started S2/);
-  expect(out).toContain('c2 waits for A’s lock on a. The script goes on.');
+  expect(out).toContain('c2 waits for A’s lock on a.');
   expect(out).toMatch(/c1 scanned: a = 2 {2}\(scan/);
 });
 

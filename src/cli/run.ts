@@ -234,7 +234,7 @@ async function runScript(script: Script, plan: Plan, readers: RunReaders): Promi
     } else say(`${time}  ${answer.kind === 'text' ? answer.text : text.trim()}`);
     for (const effect of printer.news(lab)) say(effect);
     const blocked = answer.kind === 'command' && script.waits && blockedWords(lab.world, answer.op);
-    if (blocked) say(`${' '.repeat(11)}${blocked} The script goes on.`);
+    if (blocked) say(`${' '.repeat(11)}${blocked}`);
   }
   const unanswered = await run.finish();
   for (const effect of readers.printer?.news(lab) ?? []) say(effect);

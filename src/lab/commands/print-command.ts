@@ -2,24 +2,26 @@
 // or the console. Failures reported by a node's host cannot be typed, so they are printed as comments.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { holdsKind, plainKind } from '../../projections/explanations/actions/key-kinds.ts';
+import type { World } from '../../projections/state/world.ts';
 import { keysNamed } from '../../projections/topics/transactions/stages.ts';
 import type { Command } from '../../sim/command.ts';
 import { isPlain } from '../../tikv/client/request.ts';
 import { keyOfBound, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { COMMANDS } from './all.ts';
 
-/** Returns the kind that a line without `--raw` or `--txn` gives a key, or a range if it is null. */
-export type PlainKind = (key: Bytes | null) => KeySpace;
+/** Returns the kind that a line without `--raw` or `--txn` gives a key, or a range if it is null. Returns null if the line must name one. */
+export type PlainKind = (key: Bytes | null) => KeySpace | null;
 
 /** Prints a line for a reader to which plain lines mean raw keys. */
 export const printCommand = (command: Command): string => COMMANDS.line(command, null);
 
 /** Prints a line that names its kind of key only if a plain line would mean the other kind. */
-export function printCommandFor(command: Command, plainKind: PlainKind): string {
+export function printCommandFor(command: Command, kindOf: PlainKind): string {
   const named = keysOfCommand(command);
-  if (named === null || named.keys.every((key) => plainKind(key) === 'raw'))
+  if (named === null || named.keys.every((key) => kindOf(key) === 'raw'))
     return printCommand(command);
-  if (named.asRaw !== null && named.keys.every((key) => plainKind(key) === 'txn'))
+  if (named.asRaw !== null && named.keys.every((key) => kindOf(key) === 'txn'))
     return printCommand(named.asRaw);
   if (named.space === 'txn') return printCommand(command);
   return `${printCommand(command)} ${command.type === 'admin' ? '--space raw' : '--raw'}`;
@@ -28,6 +30,15 @@ export function printCommandFor(command: Command, plainKind: PlainKind): string 
 /** Prints a line as a label, which nobody runs, so it leaves out the kind of key. */
 export const printLabel = (command: Command): string =>
   printCommand(keysOfCommand(command)?.asRaw ?? command);
+
+/** Prints a line as the user would type it in this cluster. */
+export function printCommandIn(world: World, command: Command): string {
+  const isMixed = (): boolean =>
+    world.dialect.api === null && holdsKind(world, 'raw') && holdsKind(world, 'txn');
+  return printCommandFor(command, (key) =>
+    key === null && isMixed() ? null : plainKind(world, key),
+  );
+}
 
 interface NamedKeys {
   readonly space: KeySpace;

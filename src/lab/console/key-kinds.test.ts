@@ -3,9 +3,8 @@ import { expect, test } from 'vitest';
 import { dialectOf, MEANINGS, type KeyChoice } from '../dialects/meanings.ts';
 import { startInMemory } from '../in-memory/in-memory.ts';
 import type { ClusterLab } from '../lab.ts';
-import { printCommand, printCommandFor } from '../commands/print-command.ts';
+import { printCommand, printCommandIn } from '../commands/print-command.ts';
 import { readLine } from './console.ts';
-import { plainKind } from '../../projections/explanations/actions/key-kinds.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 
@@ -74,6 +73,8 @@ test.each([
   [BOTH, 'batch-put r 2 t 2', /only on raw keys/],
   [BOTH, 'batch-get r t', /r is a raw key/],
   [BOTH, 'scan a --reverse', /Use a plain scan/],
+  [BOTH, 'scan', /would leave out r\. Use --raw or --txn/],
+  [BOTH, 'delete-range a z', /would leave out r/],
   [BOTH, 'move 1 r t', /r is a raw key, which a transaction does not see/],
   [`${BOTH}; begin`, 'put r 2', /r is a raw key/],
   [`${BOTH}; begin`, 'get r', /r is a raw key/],
@@ -104,10 +105,10 @@ const LINES = [
   'get r --txn --path lease',
   'delete t',
   'scan a z --raw --reverse',
-  'scan a',
+  'scan a --txn',
   'cas n --absent 1 --raw',
   'batch-put n 1 r 2 --raw',
-  'delete-range a b',
+  'delete-range a b --txn',
   'delete-range a b --raw',
   'split r',
   'split n',
@@ -116,7 +117,7 @@ const LINES = [
   'operator add split-region r1 --keys n --raw',
   'split-at-leader r1 n at s1',
   'split-at-leader r1 n --space raw at s1',
-  'load names',
+  'load names --txn',
   'load names --raw',
 ];
 
@@ -130,7 +131,7 @@ test('every command prints as a line that reads back as itself', async () => {
   const rawNames = { nodes: lab.names().nodes, regions: [1] };
   for (const line of LINES) {
     const command = commandOf(line);
-    const printed = printCommandFor(command, (key) => plainKind(lab.world, key));
+    const printed = printCommandIn(lab.world, command);
     expect(commandOf(printed), line).toEqual(command);
     expect(printed.includes('--txn'), line).toBe(line.includes('--txn'));
     expect(commandOf(printCommand(command), rawNames), line).toEqual(command);

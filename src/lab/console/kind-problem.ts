@@ -1,9 +1,9 @@
-// Refuses a console line that would create a twin (a raw and a transactional key with one name), or whose transaction
-// would miss a raw key.
+// Refuses a console line that would create a twin (a raw and a transactional key with one name), or that would miss
+// a key because it is of the other kind.
 
-import { isInRange, type Bytes } from '../../base/bytes.ts';
+import { isInRange, type Bytes, type BytesRange } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { isKeyOfKind } from '../../projections/explanations/actions/key-kinds.ts';
+import { holdsKind, isKeyOfKind } from '../../projections/explanations/actions/key-kinds.ts';
 import { isInTransaction } from '../../projections/explanations/actions/obstacles.ts';
 import { shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -44,6 +44,8 @@ function requestProblem(
 ): string | null {
   const isStatement = isBasic(request) && !isRawOnly(request) && isInTransaction(world, client);
   const space = isStatement ? 'txn' : spaceOfRequest(request);
+  if ('to' in request && request.type !== 'move')
+    return isKindNamed ? null : rangeProblem(world, space, request);
   if (isPlain(request) && !isStatement) {
     const twin = keysCreatedBy(request).find((key) => isOnlyOtherKind(world, space, key));
     if (twin === undefined) return null;
@@ -54,14 +56,26 @@ function requestProblem(
     ]);
   }
   const raw = keysNamed(request).find((key) => isOnlyOtherKind(world, 'txn', key));
-  if (raw !== undefined) return rawKeyWords(world, raw);
-  const isScan = request.type === 'txn-scan' || request.type === 'scan';
-  if (!isScan || isKindNamed) return null;
+  return raw === undefined ? null : rawKeyWords(world, raw);
+}
+
+function rangeProblem(
+  world: World,
+  space: KeySpace,
+  request: BytesRange & Pick<ClientRequest, 'type'>,
+): string | null {
+  // In a cluster with only this kind, there is no need to look at each key.
+  if (!holdsKind(world, otherKind(space))) return null;
   const missed = [...heldKeys(world).values()].find(
-    ({ space: kind, key }) =>
-      kind === 'raw' && isInRange(key, request) && isOnlyOtherKind(world, 'txn', key),
+    ({ key }) => isInRange(key, request) && isOnlyOtherKind(world, space, key),
   );
-  return missed === undefined || world.kindsWritten.txn ? null : rawKeyWords(world, missed.key);
+  if (missed === undefined) return null;
+  if (space === 'txn' && !holdsKind(world, 'txn')) return rawKeyWords(world, missed.key);
+  if (request.type === 'txn-scan') return null;
+  return t(
+    'This cluster has both kinds of keys, and this range would leave out {name}. Use --raw or --txn to choose one kind.',
+    { name: shown(missed.key) },
+  );
 }
 
 const twinWords = (key: Bytes, space: KeySpace): string =>

@@ -20,7 +20,6 @@ import type { Command } from '../../sim/command.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { RECORDING_FORMAT, type Recording } from '../../sim/recording.ts';
-import { plainKind } from '../../projections/explanations/actions/key-kinds.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { openOperations } from '../../projections/topics/cluster/selectors.ts';
 import { worldOnDisks } from '../../projections/fold/world-on-disks.ts';
@@ -44,7 +43,7 @@ import type {
   UntilAnswer,
   UntilOptions,
 } from '../verbs/answers.ts';
-import { printCommandFor } from '../commands/print-command.ts';
+import { printCommandIn } from '../commands/print-command.ts';
 import { refuse, writeRecording, type Read } from '../recording/recording-format.ts';
 import {
   lineRefused,
@@ -316,7 +315,7 @@ export class LabCore {
     // Engine version 1 accepts a command that exceeds a limit, with a warning. Later versions have rejected it by now.
     const overLimit = this.edition === FIRST_EDITION ? this.#limitProblem(command) : null;
     // Print the line first, because the command may change the kind of key that a plain line means.
-    const line = printCommandFor(command, (key) => plainKind(this.world, key));
+    const line = printCommandIn(this.world, command);
     const { refused: earlierPdRefusal } = this.world.pd;
     const recordsBefore = this.journal.total;
     const issued = await this.conductor.give(command, { mark });

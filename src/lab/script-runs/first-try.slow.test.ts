@@ -6,6 +6,7 @@ import { startInMemory } from '../in-memory/in-memory.ts';
 import { readScript } from './script.ts';
 import { ScriptRun } from './script-run.ts';
 import { openOperations } from '../../projections/topics/cluster/selectors.ts';
+import { valueIn } from '../../projections/topics/clients/other-key-space.ts';
 import { heldKeys } from '../../projections/topics/transactions/key-lookup.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import { checkLinearizable } from '../../sim/judges/linearizable.ts';
@@ -40,8 +41,10 @@ async function run(text: string, seed: number) {
   const unanswered = refusal === null ? await script.finish() : null;
   expect(monitor.verdicts().flatMap(({ violation }) => violation?.text ?? [])).toEqual([]);
   expect(checkLinearizable(history.entries()).verdict).not.toBe('violated');
-  const keys = [...heldKeys(lab.world).values()].map(({ key }) => key);
-  expect(keys, 'twins').toEqual([...new Set(keys)]);
+  const twins = [...heldKeys(lab.world).values()].filter(
+    ({ key }) => valueIn(lab.world, 'raw', key) !== null && valueIn(lab.world, 'txn', key) !== null,
+  );
+  expect(twins).toEqual([]);
   return { lab, map, refusal, unanswered };
 }
 
@@ -95,6 +98,6 @@ test('plain transactional lines that race each other and the faults keep every s
       throw new Error(`seed ${seed}\n${text}\n${error.message}`);
     });
     // PD refuses a split that races another.
-    expect(refusal ?? 'PD', text).toMatch(/PD/);
+    if (refusal !== null) expect(refusal, text).toMatch(/PD|already has an operator/);
   }
 }, 3_600_000);

@@ -9,7 +9,9 @@ import { clientStatus, isSettled } from '../../projections/topics/clients/client
 import { openOperations } from '../../projections/topics/cluster/selectors.ts';
 import type { Command } from '../../sim/command.ts';
 import { isPlain } from '../../tikv/client/request.ts';
-import type { Micros } from '../../tikv/ids.ts';
+import type { Operation } from '../../projections/state/clients.ts';
+import { txnOf } from '../../projections/topics/transactions/transaction.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { WITHIN } from '../conditions/goal.ts';
 import { readLine, type LineRead } from '../console/console.ts';
 import type { LabCore } from '../core/lab-core.ts';
@@ -56,10 +58,16 @@ export function effectWait(
   return () => (isForClients || effect.isOver()) && isSettled(world, background);
 }
 
+/** Whether the client waits for the lock of a transaction that has ended without releasing it, so that only time helps. */
+export function awaitsExpiry(world: World, client: NodeId): boolean {
+  const status = clientStatus(world, client);
+  return status.type === 'blocked' && txnOf(world, status.lockTs)?.endedAt !== null;
+}
+
 /**
- * Returns the condition that a line may begin. A script goes on when a request is blocked by a lock. A transaction's next
- * statement then queues behind that request, but nothing queues behind a plain one, so the client's next line must wait
- * or it would overtake it.
+ * Returns the condition that a line may begin. A script goes on when a request is blocked by a lock, because a later
+ * line may release it. But a request must not overtake one that only waits for a dead client's lock to expire. Nor may
+ * it overtake its own client's plain request, behind which nothing queues.
  */
 export function clientWait(
   world: World,
@@ -67,12 +75,21 @@ export function clientWait(
   isAwaited: (op: number) => boolean,
 ): () => boolean {
   const command = read.ok && read.action.type === 'command' ? read.action.command : null;
-  if (command?.type !== 'request' || clientStatus(world, command.client).type !== 'blocked')
-    return () => true;
-  return () =>
-    !openOperations(world).some(
-      ({ op, client, request }) => client === command.client && isPlain(request) && isAwaited(op),
-    );
+  if (command?.type !== 'request') return () => true;
+  const isBlocked = (client: NodeId): boolean => clientStatus(world, client).type === 'blocked';
+  const ahead = openOperations(world).filter(
+    ({ op, client, request }) =>
+      isAwaited(op) &&
+      (awaitsExpiry(world, client) ||
+        (client === command.client && isPlain(request) && isBlocked(client))),
+  );
+  const hasEnded = ({ op, client, request }: Operation): boolean =>
+    !openOps(world).includes(op) ||
+    // Once the lock has expired, a living transaction may take the key first. Only a later line can end that wait.
+    (isBlocked(client) &&
+      !awaitsExpiry(world, client) &&
+      !(client === command.client && isPlain(request)));
+  return () => ahead.every(hasEnded);
 }
 
 export class InOrder {

@@ -85,3 +85,10 @@ test('a script may use a second client, a key’s leader, `store 3` and `restart
   expect(value("[op(2).value, node('pd1').up, store('s2').up]")).toEqual(['1', true, true]);
   expect(read('edition 6; c2: get a')).toMatchObject({ script: { cluster: { clients: 1 } } });
 });
+
+test('no request overtakes one that only waits for a dead client’s lock', async () => {
+  const { value } = await run(
+    'put job 1; c2: begin pessimistic; c2: lock job; kill c2; c3: begin pessimistic; c3: lock job; c3: put job 2; c3: commit; get job',
+  );
+  expect(value("client('c1').last.value")).toBe('2');
+});

@@ -6,10 +6,10 @@ import { shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { clientStatus } from '../../projections/topics/clients/client-status.ts';
 import { openOperations } from '../../projections/topics/cluster/selectors.ts';
-import { txnOf } from '../../projections/topics/transactions/transaction.ts';
 import { txnName } from '../../projections/topics/transactions/txn-words.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { NodeId } from '../../tikv/ids.ts';
+import { awaitsExpiry } from './in-order.ts';
 import { inLine } from './script.ts';
 
 export class AwaitedRequests {
@@ -32,9 +32,8 @@ export class AwaitedRequests {
   /** Whether time alone will end one of the requests, as it does when a dead client's lock expires. */
   mayEndAlone(world: World): boolean {
     return this.open(world).some(({ client }) => {
-      const status = clientStatus(world, client);
-      if (status.type === 'blocked') return txnOf(world, status.lockTs)?.endedAt !== null;
-      return status.type === 'busy' && world.nodes[client]?.status === 'up';
+      const isBusy = clientStatus(world, client).type === 'busy';
+      return awaitsExpiry(world, client) || (isBusy && world.nodes[client]?.status === 'up');
     });
   }
 

@@ -13,12 +13,12 @@ import { isSetup } from '../../sim/mark.ts';
 import { mainCommandsOf, type TimedCommand } from '../../sim/recording.ts';
 import { storeNode, type NodeId } from '../../tikv/ids.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
-import { lineIn } from './run-keys.ts';
+import { printCommandIn } from '../../lab/commands/print-command.ts';
 import { stepRequestOf } from './step-request.ts';
 
 /** Returns the console line that issues exactly this command, or null if there is none. */
 export function typedLine(command: Command, lab: ClusterLab): string | null {
-  const line = lineIn(lab.world, command);
+  const line = printCommandIn(lab.world, command);
   const read = readLine(line, lab.names());
   if (!read.ok || read.action.type !== 'command') return null;
   return equalPlain(read.action.command, command) ? line : null;

@@ -1,8 +1,5 @@
 // Chooses the kind of keys that a lesson or demo states, because a recording does not say what its lines meant.
 
-import { printCommandFor } from '../../lab/commands/print-command.ts';
-import { plainKind } from '../../projections/explanations/actions/key-kinds.ts';
-import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { isAutocommit, spaceOfRequest } from '../../tikv/client/request.ts';
@@ -29,7 +26,3 @@ function plainKindOf(command: Command): KeySpace | null {
 /** Whether the run has raw sample keys that may convert, which only the early meanings can repeat. */
 export const hasRawSamples = ({ commands }: Recording): boolean =>
   commands.some(({ mark }) => mark?.role === 'sample' || mark?.role === 'convert');
-
-/** Prints the line that issues this command in this cluster. */
-export const lineIn = (world: World, command: Command): string =>
-  printCommandFor(command, (key) => plainKind(world, key));

@@ -1,7 +1,7 @@
 // Converts a recorded segment's commands into a lesson's `setup` and `do` lines, with the ids of the lesson's cluster.
 // Untranslated file: it writes console lines.
 
-import { printCommand } from '../../lab/commands/print-command.ts';
+import { printCommand, printCommandIn } from '../../lab/commands/print-command.ts';
 import { printTry } from '../../lab/commands/print-try-request.ts';
 import { printDuration } from '../../lab/syntax/print-duration.ts';
 import { STAGED_ACTIONS } from '../../projections/explanations/actions/offer.ts';
@@ -16,7 +16,6 @@ import type { TimedCommand } from '../../sim/recording.ts';
 import { isAutocommit } from '../../tikv/client/request.ts';
 import { SECOND, type Micros, type RegionId } from '../../tikv/ids.ts';
 import { tryRequestsBehind } from './action-lines.ts';
-import { lineIn } from './run-keys.ts';
 import type { RunSegment } from './segments.ts';
 import { roundDuration } from './waits.ts';
 
@@ -33,7 +32,7 @@ export function setupLines(commands: readonly TimedCommand[], end: Micros, world
   const lines = rest.flatMap(({ at, command, mark }, i) => {
     const next = rest[i + 1];
     const pause = (next?.at ?? end) - at;
-    const line = lineIn(world, command);
+    const line = printCommandIn(world, command);
     if (command.type !== 'request')
       return pause > 0
         ? [line, `wait ${roundDuration(Math.min(pause, LONGEST_PAUSE), Math.ceil)}`]
@@ -67,7 +66,7 @@ export function timedLines(commands: readonly TimedCommand[], end: Micros, world
   return [
     ...commands.flatMap(({ at, command }, i) => [
       ...waitLine(at - (commands[i - 1]?.at ?? 0)),
-      lineIn(world, command),
+      printCommandIn(world, command),
     ]),
     ...waitLine(Math.min(end - (commands.at(-1)?.at ?? 0), LONGEST_PAUSE)),
   ];
@@ -118,7 +117,7 @@ export function actionLines(
 /** Converts a command to console lines. Page reloads and crashes have no console command, so they become `kill` lines. */
 function linesOf(command: Command, world: World): string[] {
   if (command.type === 'crash') return [printCommand({ type: 'kill', node: command.node })];
-  if (command.type !== 'power-cut') return [lineIn(world, command)];
+  if (command.type !== 'power-cut') return [printCommandIn(world, command)];
   const running = Object.values(world.nodes)
     .filter(({ status }) => status === 'up' || status === 'paused')
     // Put the stores last, because the step's headline describes the last command and should be about a store.

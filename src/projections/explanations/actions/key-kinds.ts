@@ -64,22 +64,23 @@ const hasTransacted = (world: World): boolean =>
 
 /** Returns the kind that the cluster holds, which is that of a new key, a range or a split point. */
 export function newKeyKind(world: World): KeySpace {
-  const { dialect, settings, kindsWritten, transactions, regions } = world;
+  const { dialect, settings, kindsWritten } = world;
   if (dialect.convertsSamples) return commonerKind(world);
   if (dialect.api !== null) return dialect.api;
   if (settings['client.raw-keys']) return 'raw';
   const loads = runningLoads(world);
-  const hasTxnKeys =
-    kindsWritten.txn ||
-    loads.some(({ space }) => space === 'txn') ||
-    Object.values(transactions.versions).some((rows) => rows.length > 0);
-  if (hasTxnKeys) return 'txn';
-  const hasRawKeys =
-    kindsWritten.raw ||
-    loads.length > 0 ||
-    Object.values(regions).some(({ data }) => data.length > 0);
-  return hasRawKeys ? 'raw' : dialect.firstKind;
+  if (kindsWritten.txn || holdsKind(world, 'txn') || loads.some(({ space }) => space === 'txn'))
+    return 'txn';
+  return kindsWritten.raw || loads.length > 0 || holdsKind(world, 'raw')
+    ? 'raw'
+    : dialect.firstKind;
 }
+
+/** Whether the stores have any data of this kind. */
+export const holdsKind = ({ regions, transactions }: World, space: KeySpace): boolean =>
+  space === 'raw'
+    ? Object.values(regions).some(({ data }) => data.length > 0)
+    : Object.values(transactions.versions).some((rows) => rows.length > 0);
 
 function commonerKind(world: World): KeySpace {
   if (world.samples.converted.length > 0) return 'txn';

@@ -1,8 +1,8 @@
 // Defines the actions on a key. Each respects whether the key is raw or transactional, and never creates the other kind.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import { printCommandFor } from '../../../lab/commands/print-command.ts';
-import { kindOfKey, plainKind } from '../../../projections/explanations/actions/key-kinds.ts';
+import { printCommandIn } from '../../../lab/commands/print-command.ts';
+import { kindOfKey } from '../../../projections/explanations/actions/key-kinds.ts';
 import { isInTransaction } from '../../../projections/explanations/actions/obstacles.ts';
 import { valueIn } from '../../../projections/topics/clients/other-key-space.ts';
 import { mapRegions, regionAt } from '../../../projections/topics/cluster/region-map.ts';
@@ -129,7 +129,7 @@ function writeAndRead(world: World, { key, space }: KeyEntity): ActionDefs {
         ? t('{client} reads {name} in its open transaction.', { client, name })
         : t('{client} asks for the newest value of {name}.', { client, name }),
       commands: [command],
-      line: printCommandFor(command, (each) => plainKind(world, each)),
+      line: printCommandIn(world, command),
     },
   };
 }

@@ -1,14 +1,13 @@
 // Computes the command palette's rows for the typed text, and the default row that Enter picks.
 
 import { toHalfWidth } from '../../../base/full-width.ts';
-import { printCommandFor } from '../../../lab/commands/print-command.ts';
+import { printCommandIn } from '../../../lab/commands/print-command.ts';
 import { verbOf } from '../../../lab/console/all.ts';
 import { completions, namesOf } from '../../../lab/console/completions.ts';
 import { readLine, type LineRead } from '../../../lab/console/console.ts';
 import { verbIn, type LineVerb } from '../../../lab/console/line-verb.ts';
 import { suggestionFor } from '../../../lab/console/suggested-line.ts';
 import { t } from '../../../language/translate.ts';
-import { plainKind } from '../../../projections/explanations/actions/key-kinds.ts';
 import { leaderOf } from '../../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Action } from '../../actions/table/action.ts';
@@ -99,9 +98,7 @@ function lineRow(
   // Do not match a line with braces to an action, because only the cluster can evaluate its expression.
   if (!read.ok || line.includes('{')) return plain;
   const printed =
-    read.action.type === 'command'
-      ? printCommandFor(read.action.command, (key) => plainKind(world, key))
-      : line.trim();
+    read.action.type === 'command' ? printCommandIn(world, read.action.command) : line.trim();
   const same = actions.find(
     (action) => action.unavailable === undefined && linesOfAction(action).join('\n') === printed,
   );
