@@ -257,7 +257,10 @@ test('focus, layout, context menus and the selected view behave correctly in eve
   await expect(page.locator('.picture-title')).toContainText('Region 1');
   await page.getByRole('button', { name: 'Go to another Region' }).click();
   await page.getByRole('menuitem', { name: /keys before joe/ }).click();
-  const leadersKey = ring.getByRole('gridcell', { name: /leader/ }).getByRole('button');
+  const leadersKey = ring
+    .getByRole('gridcell', { name: /leader/ })
+    .getByRole('button')
+    .last();
   await expect(leadersKey).toHaveAccessibleName('bob, 1');
   await reload(page);
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });

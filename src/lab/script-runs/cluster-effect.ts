@@ -7,7 +7,7 @@ import type { Replica } from '../../projections/state/raft.ts';
 import { isRecovering } from '../../projections/state/recovery.ts';
 import type { World } from '../../projections/state/world.ts';
 import { pdLeader, pdMembers } from '../../projections/topics/cluster/pd-group.ts';
-import { replicasOf, storesOf } from '../../projections/topics/cluster/selectors.ts';
+import { leaderOf, replicasOf, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import { canTalk } from '../../projections/topics/cluster/reach.ts';
 import { mapRegions, type MappedRegion } from '../../projections/topics/cluster/region-map.ts';
 import { canServe } from '../../projections/topics/cluster/store-status.ts';
@@ -115,6 +115,14 @@ function reachesPd(world: World, store: NodeId): boolean {
   const pd = pdLeader(world);
   return pd !== null && canTalk(world, store, pd);
 }
+
+/** Whether PD has heard from every leader that can reach it. After its restart, that takes a round of heartbeats. */
+export const hasPdHeardLeaders = (world: World): boolean =>
+  mapRegions(world).every(({ id }) => {
+    const store = leaderOf(world, id)?.store;
+    const isReporting = store !== undefined && canServe(world, store) && reachesPd(world, store);
+    return !isReporting || world.pd.regions[id] !== undefined;
+  });
 
 function isKnownToPd(world: World, { id, region }: MappedRegion, leader: Replica): boolean {
   if (!reachesPd(world, leader.store)) return true;

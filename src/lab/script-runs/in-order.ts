@@ -15,7 +15,7 @@ import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { WITHIN } from '../conditions/goal.ts';
 import { readLine, type LineRead } from '../console/console.ts';
 import type { LabCore } from '../core/lab-core.ts';
-import { ClusterEffect } from './cluster-effect.ts';
+import { ClusterEffect, hasPdHeardLeaders } from './cluster-effect.ts';
 
 /** Advances time until `isDone` holds. Resolves to false if `WITHIN` elapses first. */
 type WaitFor = (isDone: () => boolean) => Promise<boolean>;
@@ -67,7 +67,8 @@ export function awaitsExpiry(world: World, client: NodeId): boolean {
 /**
  * Returns the condition that a line may begin. A script goes on when a request is blocked by a lock, because a later
  * line may release it. But a request must not overtake one that only waits for a dead client's lock to expire. Nor may
- * it overtake its own client's plain request, behind which nothing queues.
+ * it overtake its own client's plain request, behind which nothing queues. A command for PD waits until PD knows the
+ * Regions' leaders, or PD would refuse it.
  */
 export function clientWait(
   world: World,
@@ -75,6 +76,7 @@ export function clientWait(
   isAwaited: (op: number) => boolean,
 ): () => boolean {
   const command = read.ok && read.action.type === 'command' ? read.action.command : null;
+  if (command?.type === 'pd') return () => hasPdHeardLeaders(world);
   if (command?.type !== 'request') return () => true;
   const isBlocked = (client: NodeId): boolean => clientStatus(world, client).type === 'blocked';
   const ahead = openOperations(world).filter(

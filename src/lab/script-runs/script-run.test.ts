@@ -92,3 +92,10 @@ test('no request overtakes one that only waits for a dead client’s lock', asyn
   );
   expect(value("client('c1').last.value")).toBe('2');
 });
+
+test('a split waits until a restarted PD knows the leaders', async () => {
+  const { value } = await run(
+    'seed 7310138; put bob 200; get joe; batch-get bob bob; delete joe; kill s2; get joe; split ann; split n; restart s2; kill pd1; restart pd1; put ann 300; split zoe',
+  );
+  expect(value('regions().length')).toBe(4);
+});
