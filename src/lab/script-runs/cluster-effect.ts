@@ -6,7 +6,12 @@ import type { Flight, MessageKind } from '../../projections/state/messages.ts';
 import type { Replica } from '../../projections/state/raft.ts';
 import { isRecovering } from '../../projections/state/recovery.ts';
 import type { World } from '../../projections/state/world.ts';
-import { pdLeader, pdMembers } from '../../projections/topics/cluster/pd-group.ts';
+import {
+  isPdGroup,
+  pdLeader,
+  pdMembers,
+  pdNode,
+} from '../../projections/topics/cluster/pd-group.ts';
 import { leaderOf, replicasOf, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import { canTalk } from '../../projections/topics/cluster/reach.ts';
 import { mapRegions, type MappedRegion } from '../../projections/topics/cluster/region-map.ts';
@@ -117,12 +122,15 @@ function reachesPd(world: World, store: NodeId): boolean {
 }
 
 /** Whether PD has heard from every leader that can reach it. After its restart, that takes a round of heartbeats. */
-export const hasPdHeardLeaders = (world: World): boolean =>
-  mapRegions(world).every(({ id }) => {
+export function hasPdHeardLeaders(world: World): boolean {
+  // A group's new leader reports what it has loaded. A single PD does not, so what it learned before it booted is gone.
+  const since = isPdGroup(world) ? 0 : (world.nodes[pdNode(world)]?.bootedAt ?? 0);
+  return mapRegions(world).every(({ id }) => {
     const store = leaderOf(world, id)?.store;
     const isReporting = store !== undefined && canServe(world, store) && reachesPd(world, store);
-    return !isReporting || world.pd.regions[id] !== undefined;
+    return !isReporting || (world.pd.regions[id]?.learnedAt ?? -1) >= since;
   });
+}
 
 function isKnownToPd(world: World, { id, region }: MappedRegion, leader: Replica): boolean {
   if (!reachesPd(world, leader.store)) return true;
