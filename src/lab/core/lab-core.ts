@@ -265,7 +265,13 @@ export class LabCore {
   #pdRefused(sentence: string): LineRefused {
     const { journalWords, readJournalSentence } = this.#parts();
     const detail = readJournalSentence(sentence)?.kind;
-    return { ...this.refuse('pd-refused', journalWords(sentence)), ...(detail && { detail }) };
+    const reasons = [journalWords(sentence)];
+    // PD learns of a leader only from that leader's heartbeat, so the remedy lies with the stores.
+    if (detail === 'no-known-leader')
+      reasons.push(
+        t('Restart or reconnect the stores that it needs for a majority, and wait for a leader.'),
+      );
+    return { ...this.refuse('pd-refused', paragraph(reasons)), ...(detail && { detail }) };
   }
 
   refuse(kind: RefusalKind, reason: string): LineRefused {
