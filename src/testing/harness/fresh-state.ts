@@ -4,6 +4,7 @@
 
 import { IDBFactory } from 'fake-indexeddb';
 import { afterAll, afterEach, vi } from 'vitest';
+import { forgetInputs } from '../../cli/overwrite.ts';
 import { measureWith } from '../../language/text-width.ts';
 import { ENGLISH, setLanguage } from '../../language/translate.ts';
 import { resetStores } from './fresh-stores.ts';
@@ -20,6 +21,8 @@ afterEach(() => {
   setLanguage(ENGLISH);
   measureWith(null);
   limitAdvice(null);
+  // Inputs are remembered by inode, and the file system gives a deleted file's inode to the next test's files.
+  forgetInputs();
 });
 
 // Restore mocks only after the whole file, because a file may set them up once for all its tests.
