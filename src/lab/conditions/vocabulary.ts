@@ -20,9 +20,8 @@ import type { ClientRequest, ClientResult } from '../../tikv/client/request.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Operation } from '../../projections/state/clients.ts';
 import { votersFor } from '../../projections/topics/raft/vote.ts';
-import { newestValue } from '../../projections/state/mvcc.ts';
 import { shownContent } from '../../projections/topics/raft/shown-content.ts';
-import { versionsNow } from '../../projections/topics/transactions/key-lookup.ts';
+import { regionPairs } from '../../projections/topics/transactions/key-lookup.ts';
 import { dataAt } from '../../projections/state/region-data.ts';
 import { entryAt } from '../../projections/state/log-window.ts';
 import {
@@ -268,14 +267,11 @@ function regionView({ world, edition = Infinity }: ConditionContext, id: number)
     voters: state.region.peers
       .filter(({ role }) => role !== 'Learner')
       .map(({ storeId }) => `s${storeId}`),
-    keys: state.data.length + (world.dialect.api === 'raw' ? 0 : txnKeyCount(world, id)),
+    keys: (world.dialect.api === 'raw' ? state.data : regionPairs(world, id)).length,
     version: state.region.epoch.version,
     confVer: state.region.epoch.confVer,
   };
 }
-
-const txnKeyCount = (world: World, region: number): number =>
-  versionsNow(world, region).filter((versions) => newestValue(versions) !== null).length;
 
 function nodeView(world: World, id: NodeId): Value {
   const node = world.nodes[id];

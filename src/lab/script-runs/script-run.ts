@@ -1,7 +1,7 @@
 // Runs a script's console lines on a simulated cluster, in virtual time.
 
 import type { Micros } from '../../tikv/ids.ts';
-import { readLine, type LineRead } from '../console/console.ts';
+import { readLine } from '../console/console.ts';
 import type { LabCore } from '../core/lab-core.ts';
 import { beginSettle } from '../core/settle.ts';
 import { quotesNote } from '../syntax/curly-quotes.ts';
@@ -39,7 +39,8 @@ export class ScriptRun {
     for (const line of lines) {
       onBegin?.(line);
       const read = needsAnswers ? readLine(line.text, lab.names(), lab.edition) : null;
-      if (read !== null) await this.#awaitClient(read);
+      if (read !== null)
+        await this.#waitFor(clientWait(lab.world, read, (op) => this.#awaited.has(op)));
       const at = lab.conductor.now;
       const awaitEffect = order?.follow(lab, line.text);
       const answer = await lab.run(line.text);
@@ -58,13 +59,6 @@ export class ScriptRun {
     const { world } = this.#lab;
     await this.#waitFor(() => !this.#awaited.mayEndAlone(world));
     return this.#awaited.problem(world);
-  }
-
-  async #awaitClient(read: LineRead): Promise<void> {
-    const { world } = this.#lab;
-    const isAwaited = (op: number): boolean =>
-      this.#awaited.open(world).some((each) => each.op === op);
-    await this.#waitFor(clientWait(world, read, isAwaited));
   }
 
   /** Advances virtual time until `isDone` holds. Resolves to false if it times out first. */

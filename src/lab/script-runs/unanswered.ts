@@ -25,13 +25,17 @@ export class AwaitedRequests {
     this.#known = open;
   }
 
-  open(world: World): Operation[] {
-    return openOperations(world).filter(({ op }) => this.#lines.has(op));
+  has(op: number): boolean {
+    return this.#lines.has(op);
+  }
+
+  #open(world: World): Operation[] {
+    return openOperations(world).filter(({ op }) => this.has(op));
   }
 
   /** Whether time alone will end one of the requests, as it does when a dead client's lock expires. */
   mayEndAlone(world: World): boolean {
-    return this.open(world).some(({ client }) => {
+    return this.#open(world).some(({ client }) => {
       const isBusy = clientStatus(world, client).type === 'busy';
       return awaitsExpiry(world, client) || (isBusy && world.nodes[client]?.status === 'up');
     });
@@ -39,7 +43,7 @@ export class AwaitedRequests {
 
   /** Describes the first request that has no answer, or returns null if all have one. */
   problem(world: World): string | null {
-    const [first] = this.open(world).toSorted((a, b) => a.op - b.op);
+    const [first] = this.#open(world).toSorted((a, b) => a.op - b.op);
     if (first === undefined) return null;
     return inLine(
       this.#lines.get(first.op) ?? 0,

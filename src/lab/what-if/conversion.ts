@@ -21,7 +21,7 @@ import type { ClientRequest } from '../../tikv/client/request.ts';
 import { actionAt, actionLine, actionsIn, changedCommand } from './change.ts';
 import type { RecordedAction, Replacements } from './change.ts';
 import { samplesIn, ConversionTrial, type StrayWrite } from './conversion-trial.ts';
-import { linePrinterOf } from './recorded-lines.ts';
+import { linePrinterOf, type LinePrinter } from './recorded-lines.ts';
 
 /** Describes how a history departs from its recording: through a “What if” change, an undo or another seed. */
 interface Variation {
@@ -67,18 +67,20 @@ export async function fitConversion(recording: Recording, variation: Variation):
   }
 }
 
-export const leftOutLines = (recording: Recording, leftOut: Repairs['leftOut']): string[] =>
-  actionsIn(recording)
+export function leftOutLines(recording: Recording, leftOut: Repairs['leftOut']): string[] {
+  const print = linePrinterOf(recording);
+  return actionsIn(recording)
     .filter(({ index }) => leftOut.has(index))
-    .map((action) => leftOutWords(recording, action, leftOut.get(action.index) ?? null));
+    .map((action) => leftOutWords(action, print, leftOut.get(action.index) ?? null));
+}
 
 function leftOutWords(
-  recording: Recording,
   action: RecordedAction,
+  print: LinePrinter,
   stray: StrayWrite | null,
 ): string {
   const number = action.index + 1;
-  const line = actionLine(action, linePrinterOf(recording));
+  const line = actionLine(action, print);
   if (stray === null)
     return t('Command {number} ({line}): Loom could not have made the keys transactional for it.', {
       number,

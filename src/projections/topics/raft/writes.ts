@@ -8,7 +8,7 @@ import type { LogEntry, Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { entryState } from './entry-state.ts';
 import { shownContent } from './shown-content.ts';
-import { pairsIn } from '../transactions/key-lookup.ts';
+import { regionPairs } from '../transactions/key-lookup.ts';
 
 export interface RecentWrite {
   readonly key: Bytes;
@@ -33,7 +33,7 @@ export function recentWrites(world: World, region: RegionId, limit: number): Rec
         found.set(key, { key, value, entry: { index, term } });
     }
   const logged = [...found.values()].toSorted((a, b) => a.entry.index - b.entry.index);
-  const older = pairsIn(world, region)
+  const older = regionPairs(world, region)
     .filter(([key]) => !found.has(key))
     .map(([key, value]) => ({ key, value, entry: null }));
   return [...older, ...logged].slice(-limit);

@@ -69,7 +69,7 @@ function findVersions(world: StableWorld, only: RegionId | null): KeyVersions[] 
 }
 
 /** Returns a Region's keys of both kinds, with their newest values. */
-export const pairsIn = (world: World, region: RegionId): (readonly [Bytes, Bytes])[] => [
+export const regionPairs = (world: World, region: RegionId): (readonly [Bytes, Bytes])[] => [
   ...(world.regions[region]?.data ?? []),
   ...versionsNow(world, region).flatMap((versions) => {
     const value = newestValue(versions);
