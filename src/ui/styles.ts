@@ -44,6 +44,7 @@ import './views/stage.css';
 import './views/cluster/cluster.css';
 import './views/cluster/detached.css';
 import './views/cluster/replica.css';
+import './views/cluster/parts/rim.css';
 import './views/cluster/topics.css';
 import './views/cluster/traffic/traffic.css';
 import './screens/workbench/bench.css';
