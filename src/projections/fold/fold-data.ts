@@ -1,5 +1,6 @@
 // Tracks each Region's raw key-value data for the UI. The data is updated when the first replica applies an entry.
 
+import { isInRange } from '../../base/bytes.ts';
 import { NONE } from '../../base/lists.ts';
 import { countWhile } from '../../base/sorted.ts';
 import { APPLIED_KEPT, type AppliedEntry } from '../state/recovery.ts';
@@ -90,10 +91,15 @@ function apply(world: World, region: Writable<RegionState>, content: EntryConten
       return setData(world, region, content.key, null);
     case 'batch':
       region.data = withWrites(region, new Map(content.writes));
+      for (const [key, value] of content.writes) setTombstone(world, key, value === null);
       return;
     case 'delete-range': {
       const [first, end] = indexRangeOf(region, content);
-      if (content.space === 'raw') own(world, region, 'data').splice(first, end - first);
+      if (content.space !== 'raw') return;
+      own(world, region, 'data').splice(first, end - first);
+      (world as Writable<World>).rawTombstones = world.rawTombstones.filter(
+        (key) => !isInRange(key, content),
+      );
       return;
     }
     case 'cas':
@@ -134,4 +140,13 @@ function setData(
   const data = own(world, region, 'data');
   if (value === null) data.splice(index, deleteCount);
   else data.splice(index, deleteCount, [key, value]);
+  setTombstone(world, key, value === null);
+}
+
+/** Records whether a raw key's row is a tombstone. */
+export function setTombstone(world: World, key: string, isDeleted: boolean): void {
+  const index = countWhile(world.rawTombstones, (each) => each < key);
+  if (isDeleted === (world.rawTombstones[index] === key)) return;
+  if (isDeleted) own(world, world, 'rawTombstones').splice(index, 0, key);
+  else own(world, world, 'rawTombstones').splice(index, 1);
 }

@@ -115,6 +115,7 @@ const writeRowOf = (write: WriteRow): WriteRow => ({
   overlappedRollback: write.overlappedRollback,
   gcFence: write.gcFence,
   shortValue: write.shortValue,
+  ...(write.isAutocommit && { isAutocommit: true }),
 });
 
 /**

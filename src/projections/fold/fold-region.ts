@@ -101,6 +101,8 @@ export function foldReplica(
         keys: event.keys,
         version: known.region.epoch.version,
         term: newestTerm(world, event.region),
+        size: event.size,
+        count: event.count,
         ...(event.why === 'load' && { byLoad: true as const }),
       };
       own(world, world, 'regions')[event.region] = { ...known, splitAsked };

@@ -10,6 +10,7 @@ import { afterVersions, encodeKey, truncateTs, TXN_RANGE } from '../../tikv/mvcc
 import { regionStatesOn, type RaftApplyState } from '../../tikv/raftstore/engines.ts';
 import { decodeRawKey, decodeRawValue } from '../../tikv/raftstore/raw-codec.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
+import { setTombstone } from './fold-data.ts';
 import { foldVersions } from './fold-mvcc.ts';
 import { addGap, storeRow } from './stored-rows.ts';
 import { own } from '../state/copy-on-write.ts';
@@ -26,9 +27,10 @@ export function worldOnDisks(disks: readonly (readonly [NodeId, DiskImage])[] = 
     );
     const rows = bytesOn(disk, 'cf_default');
     for (const { state, region } of regions) {
-      const data = rawPairs(rowsBetween(rows, region.startKey, region.endKey));
+      const held = rowsBetween(rows, region.startKey, region.endKey);
+      const data = rawPairs(held);
       for (const [key, value] of data) storeRow(world, node, { key, value, changedAt: 0 });
-      if (state === 'Normal') rememberData(world, disk, region, data);
+      if (state === 'Normal') rememberData(world, disk, region, { held, data });
     }
     const events = eventsOfDisk(shownPart(disk));
     for (const event of events) {
@@ -70,9 +72,18 @@ const rawPairs = (rows: Rows): Rows =>
   });
 
 /** Records a Region's data, unless a replica with a higher applied index has already supplied it. */
-function rememberData(world: World, disk: DiskImage, region: Region, data: Rows): void {
+function rememberData(
+  world: World,
+  disk: DiskImage,
+  region: Region,
+  { held, data }: { readonly held: Rows; readonly data: Rows },
+): void {
   const state = disk.apply_state?.find(([id]) => id === region.id)?.[1];
   const applied = (state as unknown as RaftApplyState | undefined)?.appliedIndex ?? 0;
   if (applied <= (world.regions[region.id]?.applied ?? 0)) return;
   own(world, world, 'regions')[region.id] = { region, applied, data, whole: true };
+  for (const [engineKey, stored] of held) {
+    const key = decodeRawKey(engineKey);
+    if (key !== null) setTombstone(world, key, decodeRawValue(stored) === null);
+  }
 }

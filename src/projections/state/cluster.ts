@@ -82,6 +82,9 @@ export interface RegionState {
     readonly keys: readonly Bytes[];
     readonly version: number;
     readonly term: number;
+    /** The Region's bytes and rows, as the leader counted them. */
+    readonly size: number;
+    readonly count: number;
     readonly byLoad?: true;
   };
 }

@@ -4,6 +4,7 @@
 
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { LIBRARY_DIALECT, type Dialect } from './dialect.ts';
+import type { Bytes } from '../../base/bytes.ts';
 import { memoizeByText } from '../../base/memoize.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import { microsOf, settingsFrom, type Settings } from '../../tikv/config.ts';
@@ -52,6 +53,8 @@ export interface World {
   readonly replicas: Readonly<Record<NodeId, Record<RegionId, Replica>>>;
   /** The data that each store has applied. */
   readonly stored: Readonly<Record<NodeId, AppliedData>>;
+  /** The deleted raw keys of all Regions, sorted. Each still has a row, which counts toward its Region's size. */
+  readonly rawTombstones: readonly Bytes[];
   /** The snapshots that have been generated but not installed yet, oldest first. */
   readonly snapshots: readonly SnapshotRows[];
   readonly pd: PdState;
@@ -122,6 +125,7 @@ export function newWorld(): World {
     regions: {},
     replicas: {},
     stored: {},
+    rawTombstones: [],
     snapshots: [],
     pd: newPdState(),
     clients: {},
