@@ -39,9 +39,9 @@ test('a whole session works with the keyboard alone', async ({ page }) => {
   await page.keyboard.press('.');
   await expect.poll(() => page.evaluate(() => window.lab.now())).toBeGreaterThan(before);
   const speed = () => page.evaluate(() => window.lab.status().speed);
-  expect(await speed()).toBe(250_000);
+  expect(await speed()).toBe(100_000);
   await page.keyboard.press('-');
-  await expect.poll(speed).toBe(100_000);
+  await expect.poll(speed).toBe(40_000);
   await page.keyboard.press('+');
 
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });

@@ -233,12 +233,12 @@ test('the speed and the paused state survive a reload, which every screen report
 }) => {
   await openLoom(page, '?seed=7&host=one');
   await page.getByRole('button', { name: 'Stop time' }).click();
-  await page.getByRole('button', { name: '¼ speed' }).press('Enter');
-  await menuEntry(page, 'One real second is 250').press('ArrowLeft');
+  await page.getByRole('button', { name: '1/10 speed' }).press('Enter');
+  await menuEntry(page, 'One real second is 100').press('ArrowLeft');
   await page.keyboard.press('Escape');
   await reload(page);
   await expect(page.getByRole('button', { name: 'Run time' })).toBeVisible();
-  await expect(page.getByRole('button', { name: '1/10 speed' })).toBeVisible();
+  await expect(page.getByRole('button', { name: '1/25 speed' })).toBeVisible();
   await expect(sidePanel(page)).toContainText(/power/i);
   await page.locator('.bench-home button').click();
   await expect(page.locator('.learn-plain')).toContainText('The reload was a power cut.');

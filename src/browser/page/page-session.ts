@@ -52,6 +52,7 @@ export class PageSession implements Session {
   #state: SessionState = { ...this.#engine, ...this.#clockState };
   /** A speed that overrides the user's choice, such as the narrator's, or null if there is none. */
   #tempo: number | null = null;
+  #isSteady = false;
   #visible = true;
   #isCovered = false;
   #drawn = true;
@@ -254,7 +255,10 @@ export class PageSession implements Session {
     this.#drawn = true;
     const runs = this.runsByItself() && this.#visible && this.#engine.phase.name === 'running';
     if (!runs || isStorageRefusing(this.#engine)) return this.#clock.stop();
-    const pace = this.#tempo === null ? this.#clockState : { speed: this.#tempo, autoPace: false };
+    const pace = {
+      speed: this.#tempo ?? this.#clockState.speed,
+      autoPace: this.#clockState.autoPace && this.#tempo === null && !this.#isSteady,
+    };
     this.#clock.frame(wallMs, this.#journal.reached, pace, napMs);
     // Report no lag while following a playground or during narration, because both set their own speed.
     const behind = this.#isFollowing || this.#tempo !== null ? 1 : this.#clock.behind;
@@ -300,6 +304,7 @@ export class PageSession implements Session {
     this.#tempo = speed;
     if (hasChanged) this.#set({ hasTempo: speed !== null });
   };
+  readonly setSteady: Session['setSteady'] = (isSteady) => void (this.#isSteady = isSteady);
   readonly expectViolations: Session['expectViolations'] = () => {
     this.#expectingViolations += 1;
     return () => void (this.#expectingViolations -= 1);

@@ -7,16 +7,16 @@ import {
   LONGEST_FRAME_MS,
   NO_LAG,
   noteLag,
-  OPENING_SPEED,
   paceFrame,
   STOPPED_PACE,
   type Lag,
 } from './pace.ts';
 
-const opening = { speed: OPENING_SPEED, autoPace: false };
+const SPEED = 250_000;
+const steady = { speed: SPEED, autoPace: false };
 
 /** The total virtual time requested by frames at these wall-clock times. */
-function total(walls: readonly number[], settings = opening): number {
+function total(walls: readonly number[], settings = steady): number {
   let state = STOPPED_PACE;
   let sum = 0;
   for (const wall of walls) {
@@ -51,7 +51,7 @@ test('a frame after a long gap counts as 100 ms', () => {
 });
 
 test('the first frame after a pause advances nothing, however late it comes', () => {
-  expect(paceFrame(STOPPED_PACE, 987_654, opening).stretch).toEqual({ by: 0, idleBy: 0 });
+  expect(paceFrame(STOPPED_PACE, 987_654, steady).stretch).toEqual({ by: 0, idleBy: 0 });
 });
 
 test('a wall clock that jumps backward does not rewind virtual time', () => {
@@ -64,14 +64,14 @@ test('very slow motion accumulates across short frames', () => {
 });
 
 test('auto pace runs at most ten times as fast while the cluster is idle', () => {
-  const { state } = paceFrame(STOPPED_PACE, 0, opening);
-  const { stretch } = paceFrame(state, 16, { speed: OPENING_SPEED, autoPace: true });
+  const { state } = paceFrame(STOPPED_PACE, 0, steady);
+  const { stretch } = paceFrame(state, 16, { speed: SPEED, autoPace: true });
   expect(stretch).toEqual({ by: 4000, idleBy: 40_000 });
 });
 
 test('catching up on missed frames is capped at 100 ms', () => {
   const frame = { by: 4000, idleBy: 40_000 };
-  const paced = { speed: OPENING_SPEED, autoPace: true };
+  const paced = { speed: SPEED, autoPace: true };
   expect(addFrameSteps(frame, frame, paced)).toEqual({ by: 8000, idleBy: 80_000 });
   expect(addFrameSteps({ by: 24_000, idleBy: 240_000 }, frame, paced)).toEqual({
     by: 25_000,

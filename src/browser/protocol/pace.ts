@@ -9,8 +9,8 @@ export const LONGEST_FRAME_MS = 100;
 export const AUTO_FACTOR = 10;
 /** The minimum speed while the cluster is idle, at which an election timeout takes about two seconds. */
 const IDLE_SPEED: Micros = 600_000;
-/** The initial speed: 250 ms of virtual time per real second. */
-export const OPENING_SPEED: Micros = 250_000;
+/** The initial speed, at which a leader sends heartbeats every two real seconds, and each travels for a third of one. */
+export const OPENING_SPEED: Micros = 100_000;
 export const REAL_SPEED: Micros = 1_000_000;
 
 /** The amount of virtual time to advance in one frame. */

@@ -361,6 +361,8 @@ export interface Session {
   setAutoPace(on: boolean): void;
   /** Overrides the user's chosen speed. Pass null to remove the override. */
   setTempo(speed: Micros | null): void;
+  /** Keeps auto pace from hurrying. Unlike `setAutoPace`, it does not change the user's choice. */
+  setSteady(isSteady: boolean): void;
   dismiss(notice: number): void;
 
   /** Issues a command. `allowance` only limits what an error message may suggest, so the caller must enforce it. */

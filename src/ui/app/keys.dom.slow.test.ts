@@ -70,8 +70,8 @@ test('keys start, stop and change the speed of time, unless a field or a control
 
   for (const [keys, state] of [
     [' ', { playing: true }],
-    [' -', { playing: false, speed: 100_000 }],
-    ['+=', { speed: 500_000 }],
+    [' -', { playing: false, speed: 40_000 }],
+    ['+=', { speed: 250_000 }],
     [' d', { playing: false }],
   ] as const) {
     await page.press(keys);
@@ -87,7 +87,7 @@ test('keys start, stop and change the speed of time, unless a field or a control
   await page.press('w');
   await page.press('r +');
   expect(page.document.activeElement).toHaveProperty('value', expect.stringContaining('r +'));
-  expect(page.lab.status()).toMatchObject({ playing: false, speed: 500_000 });
+  expect(page.lab.status()).toMatchObject({ playing: false, speed: 250_000 });
 });
 
 test('keys choose the view, and the address follows', async () => {

@@ -65,6 +65,23 @@ export function speedFor(world: World, current: Narration, shownMs: number): Mic
   return Math.min(FASTEST, Math.round((isMoving ? MESSAGE_SPEED : WAIT_SPEED) * factor));
 }
 
+/**
+ * Lets auto pace hurry only while the headline names something that is under way. A cluster at rest keeps the chosen
+ * speed, so that its timers drain evenly between heartbeats. Returns a function that lifts the restriction.
+ */
+export function hurryOnlyThroughWaits({ session, source }: Live): () => void {
+  const update = (): void =>
+    session.setSteady(
+      session.state().autoPace && narrate(source.live, session.shownAt()).pace === 'rest',
+    );
+  update();
+  const stop = source.subscribe(update);
+  return () => {
+    stop();
+    session.setSteady(false);
+  };
+}
+
 /** Starts pacing, and returns a function that stops it. Only this tab's commands trigger pacing, unless `followsAll` is set. */
 export function paceByNarrator({ session, source }: Live, { followsAll = false } = {}): () => void {
   let current: { readonly what: string; readonly shownMs: number; readonly seenAt: number } | null =

@@ -67,7 +67,7 @@ export function transportActions({ session, source }: Live): Action[] {
 function speedActions({ session, source }: Live): Action[] {
   const state = session.state();
   const hurry: ActionDef = {
-    label: t('Hurry when idle'),
+    label: t('Hurry through waits'),
     icon: 'next',
     shortcut: 'Shift S',
     keywords: [t('auto pace')],

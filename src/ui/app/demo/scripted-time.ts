@@ -12,7 +12,6 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { isDefaultSpeed } from '../../actions/lesson/lesson-speed.ts';
 import type { Live } from '../../state/cluster/live.ts';
-import { HEARTBEATS_FROM } from '../../state/cluster/message-visibility.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { conductorOf } from './frames.ts';
@@ -20,9 +19,11 @@ import { settled } from '../../state/settled.ts';
 
 /** Virtual time per second of video. At this speed, a message takes about a third of a second. */
 const DEMO_SPEED: Micros = 100_000;
+/** The same in a lesson, where a message takes most of a second. */
+const LESSON_DEMO_SPEED: Micros = 40_000;
 /** After this many seconds of video in one wait, the speed starts doubling every two seconds. */
 const RAMP_AFTER_SECONDS = 6;
-/** At speeds slow enough to watch heartbeats, play this many seconds of idle time before speeding up. */
+/** At a lesson's speed or below, play this many seconds of idle time before speeding up. */
 const IDLE_SHOWN_SECONDS = 1.5;
 /** The per-frame growth of the time step while the cluster is idle, chosen so that an election timeout takes about a second. */
 const IDLE_GROWTH = 1.15;
@@ -37,9 +38,10 @@ let idleFrames = 0;
 
 export async function begin(live: Live): Promise<void> {
   await settled();
-  // Set the speed explicitly, because the page varies a default speed by the wall clock, which is not reproducible.
-  if (isDefaultSpeed(live.session.state().speed))
-    live.session.setSpeed(useScene.getState().scene === null ? DEMO_SPEED : HEARTBEATS_FROM);
+  if (!isDefaultSpeed(live.session.state().speed)) return;
+  // The page varies a default speed by the wall clock, which is not reproducible.
+  live.session.setAutoPace(false);
+  live.session.setSpeed(useScene.getState().scene === null ? DEMO_SPEED : LESSON_DEMO_SPEED);
 }
 
 /** Starts running until `condition` holds, for at most `within`. `outcome` gives the result. */
@@ -99,7 +101,7 @@ async function advanceAt(live: Live, speed: Micros): Promise<boolean> {
     if (!hasGoal()) return false;
     ({ ended } = await pump({ by, idleBy: by }, true));
   }
-  const shownFrames = speed <= HEARTBEATS_FROM ? IDLE_SHOWN_SECONDS * FRAMES_PER_SECOND : 0;
+  const shownFrames = speed <= LESSON_DEMO_SPEED ? IDLE_SHOWN_SECONDS * FRAMES_PER_SECOND : 0;
   const end = start + Math.ceil(by * IDLE_GROWTH ** Math.max(0, idleFrames++ - shownFrames));
   while (!ended && hasGoal() && isIdle(source.live) && session.shownAt() < end) {
     const idleBy = end - session.shownAt();

@@ -141,7 +141,7 @@ test('a reload is a power cut that keeps the histories, the pace, the view and t
   const page = await reload(before);
   expect(await page.newCommands()).toEqual(['kill s3', expect.stringContaining('power cut')]);
   expect(page.has('Histories: you are in Mine')).toBe(true);
-  expect(page.lab.status()).toMatchObject({ playing: false, speed: 500_000, autoPace: false });
+  expect(page.lab.status()).toMatchObject({ playing: false, speed: 250_000, autoPace: false });
   expect(page.texts('[aria-pressed=true], [aria-checked=true]')).toContain('Rows on disk');
   expect(page.document.documentElement.dataset['theme']).toBe('dark');
 });

@@ -62,6 +62,8 @@ const layered = (under: ReactNode, over: ReactNode) => (
   </>
 );
 
+const RIM = 'M16 4a7 7 0 1 1-7 7';
+
 const LINK = 'M1 11H31';
 
 const stores = (): LegendMark[] => [
@@ -87,12 +89,8 @@ const stores = (): LegendMark[] => [
     t('A value that the picture no longer keeps'),
     layered(box('none', 'line2', '3 2.5'), line('M11 11h10', 'muted', 2, '2 2')),
   ),
-  mark(
-    'timer',
-    t('Time until an election'),
-    layered(box('raised', 'line2'), line('M3 20h18', 'election', 4)),
-  ),
-  mark('lease', t('The leader’s lease'), layered(box('inv'), line('M3 20h18', 'commit', 4))),
+  mark('timer', t('Time until an election'), line(RIM, 'election', 3)),
+  mark('lease', t('The leader’s lease'), layered(box('inv'), line(RIM, 'commit', 3))),
 ];
 
 const pill = (hue: string, dashes?: string) =>
@@ -115,7 +113,11 @@ const messages = (): LegendMark[] => [
   mark('link-down', t('A link to a store that is down'), line(LINK, 'line2', 2, '4 4')),
   mark('cut', t('A link that is cut'), line(LINK, 'fault', 2, '4 4')),
   mark('tear', t('A partition: no message crosses it'), line('M19 1l-6 5 6 5-6 5 6 5', 'fault', 2)),
-  mark('tick', t('A heartbeat or another routine message'), line('M16 6v10', 'muted', 2)),
+  mark(
+    'tick',
+    t('A heartbeat or another routine message'),
+    <circle cx="16" cy="11" r="4" fill={paint('muted')} />,
+  ),
   mark('message', t('A message, and where it is going'), pill('replication')),
   mark('doomed', t('A message that will be lost'), pill('fault', '4 3')),
 ];

@@ -95,17 +95,17 @@ test('the speed menu sets the speed, the zoom and the size of a step', async () 
   const page = await openPage('?bench&seed=1&storage=memory');
   const lastTick = () => page.texts('.deck .axis text').at(-1);
 
-  await page.click('¼ speed');
+  await page.click('1/10 speed');
   page.css('.speed-entry').focus();
   await page.press('{ArrowRight}{ArrowRight}{ArrowLeft}');
   expect(page.texts('.speed-button, .speed-entry')).toEqual([
-    '½ speed',
-    'One real second is 500 ms',
+    '¼ speed',
+    'One real second is 250 ms',
   ]);
 
   page.find('Speed').focus();
   await page.press('{End}');
-  await page.click(/^Hurry when idle/);
+  await page.click(/^Hurry through waits/);
   expect(page.lab.status()).toMatchObject({ speed: 'max', autoPace: false });
 
   await page.click(/^Zoom in/);
@@ -128,7 +128,7 @@ test('the speed menu sets the speed, the zoom and the size of a step', async () 
 
 test('Run until points at a mistake, and stops time once its condition holds', async () => {
   const page = await openPage('?bench&seed=1&storage=memory');
-  await page.click('¼ speed');
+  await page.click('1/10 speed');
   await page.click(/^Run until/);
   expect(page.find('Run')).toHaveProperty('disabled', true);
 

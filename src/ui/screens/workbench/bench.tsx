@@ -3,7 +3,7 @@
 
 import { useEffect, type CSSProperties, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
+import { hurryOnlyThroughWaits, paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { toolKind } from '../../actions/tool-commands.ts';
 import { OnPicture } from '../../panels/action-bar/on-picture.tsx';
 import { useGesture } from '../../panels/action-bar/use-picture-gestures.ts';
@@ -54,6 +54,7 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
   const live = useLive();
   const isInScene = useInScene();
   useEffect(() => (isInScene ? undefined : paceByNarrator(live)), [live, isInScene]);
+  useEffect(() => (isInScene ? undefined : hurryOnlyThroughWaits(live)), [live, isInScene]);
   // The table of transaction steps has its own buttons, so it needs neither the legend nor the action row.
   const isSteps = useView() === 'steps';
   const isPast = useIsPast();

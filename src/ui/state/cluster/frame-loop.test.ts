@@ -1,6 +1,7 @@
-// Tests how often the frame loop asks the engine to advance and updates the page, under light and heavy loads.
+// Tests how often the frame loop asks the engine to advance and updates the page, while idle and under load.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
 import type { RecordListener, Session } from '../../../browser/protocol/session-types.ts';
 import { recorded } from '../../../testing/harness/drivers/lab-of.ts';
 import { manualClock } from '../../clock/manual-clock.ts';
@@ -11,8 +12,8 @@ import { WorldSource } from './world-source.ts';
 const FRAME_MS = 16;
 
 /** Starts a frame loop over a session whose engine answers each request within a frame. */
-async function loopUnder(load: string) {
-  const records = await recorded(3, {}, [4, load, 1]);
+async function loopUnder(load: string | null, speed = 1e6) {
+  const records = await recorded(3, {}, load === null ? [5] : [4, load, 1]);
   const clock = manualClock(wallClock);
   const counts = { requests: 0, frames: 0, notifications: 0 };
   replaceClock({
@@ -25,7 +26,7 @@ async function loopUnder(load: string) {
   });
   vi.stubGlobal('document', Object.assign(new EventTarget(), { fonts: new EventTarget() }));
   vi.stubGlobal('addEventListener', () => undefined);
-  const state = { speed: 1e6, playground: null, hasTempo: false };
+  const state = { speed, playground: null, hasTempo: false };
   const listeners = new Set<RecordListener>();
   let reached = 5e6;
   const answer = (): void => {
@@ -57,6 +58,8 @@ async function loopUnder(load: string) {
     clock.advance(ms);
     return { ...counts };
   };
+  // The loop remembers the last movement, which may have been on an earlier test's clock.
+  keepSmooth();
   during(1050);
   return { during, answer, state };
 }
@@ -75,4 +78,9 @@ test('a heavy load is drawn a few times a second, and a command in the next fram
 test('a light load gets every frame', async () => {
   const { during } = await loopUnder('load uniform 5/s');
   expect(during(1600).requests).toBe(100);
+});
+
+test('an idle cluster gets no frames, and is drawn less often than it advances', async () => {
+  const { during } = await loopUnder(null, OPENING_SPEED);
+  expect(during(2400)).toEqual({ requests: 30, frames: 0, notifications: 10 });
 });

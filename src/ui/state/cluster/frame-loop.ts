@@ -1,11 +1,13 @@
 // The page's single animation loop. Each frame advances the session, notifies the stage (the main picture) and runs the
 // animations. Panels are notified about twelve times a second. No frames are requested while time is stopped and
 // nothing changes. The loop has two cheaper modes, in which a timer advances the session:
-// - Idling, while only heartbeats move. Each result is drawn once, and the browser's compositor moves the heartbeats.
+// - Idling, while only heartbeats move. Records are drawn once, the mere passing of time a few times a second, and the
+//   browser's compositor moves the heartbeats.
 // - Batching, under heavy load. Only a change, such as a command's records or a move into the past, gets a frame. A
 //   demo that is filmed frame by frame never batches.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { reportFailure, useViewer } from '../selection/viewer-store.ts';
 import { isTooFast, idleDelayMs } from './idle-delay.ts';
@@ -28,6 +30,11 @@ const REST_AFTER_MS = 1000;
 
 /** The loop idles after this long without movement. Shorter lulls, such as a disk write between messages, are ignored. */
 const IDLE_AFTER_MS = 500;
+
+/** While the loop idles and no records arrive, only clocks and timers change, and they are drawn this often. */
+const QUIET_EVERY_MS = 230;
+/** They are drawn sooner once this much virtual time has passed, as when auto pace hurries. */
+const QUIET_STEP: Micros = 30_000;
 
 /** The length of one batch in real time. Keep it short, because a user's command has to wait for the current batch. */
 const BATCH_MS = 160;
@@ -96,8 +103,10 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   let notifiedAt = 0;
   let drawnAt = 0;
   let drawnKey = '';
+  let drawnInstant: Micros = 0;
   let changedAt = 0;
   let advancedAt = 0;
+  let answeredAt = 0;
   let isFrameRequested = false;
   let cancelIdleTimer: Cancel | undefined;
   let cancelBatch: Cancel | undefined;
@@ -122,12 +131,12 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     // Clear the flag first, so that a change during this frame requests another one.
     isFrameRequested = false;
     if (signal.aborted) return;
-    const isLastAdvanceDrawn = drawnAt > advancedAt;
+    const wasAnswered = answeredAt >= advancedAt;
     cancelBatch?.();
     batching = mayBatch();
     if (batching) cancelBatch = wallClock.after(advancedAt + BATCH_MS - wallClock.now(), runBatch);
     else advance(wallMs, idleMs);
-    if (idleMs > 0 && isLastAdvanceDrawn) wake();
+    if (idleMs > 0 && wasAnswered) wake();
     else draw(wallMs);
   };
   const mayBatch = (): boolean =>
@@ -146,9 +155,12 @@ export function startFrames(session: Session, world: WorldSource): () => void {
       reportFailure(error);
     }
   };
-  const onRecords = (): void => {
+  const onRecords = (batch: readonly JournalRecord[], reached: Micros): void => {
     wake();
-    if (!isFrameRequested) draw(wallClock.now());
+    if (isFrameRequested) return;
+    answeredAt = wallClock.now();
+    const isDue = answeredAt - drawnAt >= QUIET_EVERY_MS || reached - drawnInstant >= QUIET_STEP;
+    if (batch.length > 0 || needsRedraw || isDue) draw(answeredAt);
   };
   const draw = (wallMs: number): void => {
     try {
@@ -175,6 +187,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
       if (needsRedraw || pictureKey !== drawnKey) changedAt = wallMs;
       needsRedraw = false;
       drawnKey = pictureKey;
+      drawnInstant = now;
       if (wallMs - changedAt <= REST_AFTER_MS)
         for (const listener of listeners) listener(now, wallMs);
     } catch (error) {

@@ -1,13 +1,14 @@
 // Decides how long the frame loop may sleep while the cluster runs, when only heartbeats are in flight or there are too
 // many messages to follow.
 
-import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { isRoutine } from '../../../projections/pictures/cluster/message-style.ts';
 import { isHeavy } from '../../../projections/topics/traffic/loads.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { WorldSource } from './world-source.ts';
 
+/** The highest speed at which the user can follow a single message. */
+const FOLLOWED_MAX: Micros = 250_000;
 const SHORTEST_MS = 80;
 const LONGEST_MS = 300;
 /** The maximum virtual time per sleep, so that a message sent during one is still visible for most of its path. */
@@ -18,7 +19,7 @@ export function idleDelayMs(session: Session, { live, looking }: WorldSource): n
   const { speed, playground, hasTempo } = session.state();
   if (!session.runsByItself()) return 0;
   // Never sleep at higher speeds or when a playground server drives the clock, as a message could come and go unseen.
-  if (speed === 'max' || speed > OPENING_SPEED || playground !== null) return 0;
+  if (speed === 'max' || speed > FOLLOWED_MAX || playground !== null) return 0;
   if (hasTempo || session.rushes() || looking !== null || !live.flights.every(isRoutine)) return 0;
   // Wake up when the next heartbeat arrives, so that its response starts moving on time.
   const next = live.flights
@@ -34,5 +35,5 @@ export function idleDelayMs(session: Session, { live, looking }: WorldSource): n
 export function isTooFast(session: Session, { live }: WorldSource): boolean {
   const { speed, playground, hasTempo } = session.state();
   if (!session.runsByItself() || hasTempo || playground !== null) return false;
-  return (speed === 'max' || speed > OPENING_SPEED) && isHeavy(live);
+  return (speed === 'max' || speed > FOLLOWED_MAX) && isHeavy(live);
 }

@@ -1,11 +1,12 @@
 // Decides what the picture hides at high speeds: first heartbeats, then all messages.
 
+import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { useSessionState } from './live.ts';
 
 /** The speeds (virtual time per real second) above which heartbeats, and then all messages, are too fast to see. */
-export const HEARTBEATS_FROM: Micros = 40_000;
-export const TOO_FAST: Micros = 2_000_000;
+const HEARTBEATS_FROM: Micros = OPENING_SPEED;
+const TOO_FAST: Micros = 2_000_000;
 
 export function useMessageVisibility() {
   const { playing, speed } = useSessionState();

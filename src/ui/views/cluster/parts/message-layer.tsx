@@ -129,7 +129,7 @@ export function MessageLayer(props: Props): ReactNode {
             })}
           >
             <circle className="flight-hit" r={12} />
-            {words === null ? <path d="M0-5V5" /> : <circle r={5} />}
+            {words === null ? <circle className="flight-dot" r={4} /> : <circle r={5} />}
             {words !== null && <Pill words={words} lane={lane} />}
           </g>
         ))}

@@ -1,4 +1,4 @@
-// Draws heartbeats as small moving ticks. They use Web Animations, so they move even while the frame loop is idle.
+// Draws heartbeats as small moving dots. They use Web Animations, so they move even while the frame loop is idle.
 
 import { range } from 'd3';
 import { useRef, useState, type ReactNode } from 'react';
@@ -14,10 +14,10 @@ import { useDetached } from '../../../state/selection/detached.ts';
 import type { Routes } from '../layout/routes.ts';
 import { wallClock } from '../../../clock/wall-clock.ts';
 
-const TICKS_MAX = 24;
-/** A tick is resynchronized if it drifts more than this from the displayed time. */
+const DOTS_MAX = 48;
+/** A dot is resynchronized if it drifts more than this from the displayed time. */
 const DRIFT_MS = 300;
-/** All ticks step at the same instants, so that the screen changes only 30 times a second. */
+/** All dots step at the same instants, so that the screen changes only 30 times a second. */
 const STEP_MS = 1000 / 30;
 
 interface Props {
@@ -29,39 +29,44 @@ interface Props {
 interface Trip {
   readonly id: string;
   readonly lane: Lane;
-  /** Where the tick stops, as a fraction of its path. */
+  /** Where the dot stops, as a fraction of its path. */
   readonly end: number;
   readonly sentAt: Micros;
   /** The trip's duration, in animation steps of `STEP_MS`. */
   readonly steps: number;
 }
 
+/** Routine reports to PD are left out, because they would look like heartbeats that refill no timer. */
+const isBetweenPeers = ({ message }: Flight): boolean =>
+  message.type === 'raft' || message.type === 'pd-raft';
+
 /** Reuses a fixed pool of elements, because adding one per heartbeat would force a page layout. */
 export function Ticks({ flights, routes, speed }: Props): ReactNode {
   const pool = useRef<HTMLDivElement>(null);
-  const [ticks] = useState(() => new Map<Element, { trip: Trip; animation: Animation }>());
+  const [dots] = useState(() => new Map<Element, { trip: Trip; animation: Animation }>());
   const isReduced = useReducedMotion();
   const isLive = useDetached() === null;
   useMotion((now) => {
-    const trips = new Map(flights().map((flight) => [flight.id, tripOf(flight, routes, speed)]));
-    for (const [element, { trip, animation }] of ticks)
+    const heartbeats = flights().filter(isBetweenPeers);
+    const trips = new Map(heartbeats.map((flight) => [flight.id, tripOf(flight, routes, speed)]));
+    for (const [element, { trip, animation }] of dots)
       if (equalPlain(trip, trips.get(trip.id))) trips.delete(trip.id);
       else {
         animation.cancel();
-        ticks.delete(element);
+        dots.delete(element);
       }
     for (const trip of trips.values()) {
       if (trip === null) continue;
-      const element = [...(pool.current?.children ?? [])].find((it) => !ticks.has(it));
-      if (element) ticks.set(element, { trip, animation: animate(element, trip) });
+      const element = [...(pool.current?.children ?? [])].find((it) => !dots.has(it));
+      if (element) dots.set(element, { trip, animation: animate(element, trip) });
     }
     const isPlaying = isLive && isIdling() && !isReduced;
-    for (const { trip, animation } of ticks.values())
+    for (const { trip, animation } of dots.values())
       syncAnimation(animation, (1000 * (now - trip.sentAt)) / speed, isPlaying);
   });
   return (
     <div ref={pool} className="cluster-ticks">
-      {range(TICKS_MAX).map((i) => (
+      {range(DOTS_MAX).map((i) => (
         <i key={i} />
       ))}
     </div>
@@ -76,14 +81,11 @@ function tripOf(flight: Flight, routes: Routes, speed: Micros): Trip | null {
 }
 
 function animate(element: Element, { lane, end, steps }: Trip): Animation {
-  const pieces = lane.length > 2 ? 24 : 1;
-  let angle = 0;
+  const pieces = lane.length > 2 ? Math.min(steps, 24) : 1;
   const transform = range(pieces + 1).map((i) => {
-    const { x, y, heading } = pointOn(lane, (end * i) / pieces);
-    // A tick looks the same upside down, so rotate it by the smallest equivalent angle.
-    angle = heading + 180 * Math.round((angle - heading) / 180);
+    const { x, y } = pointOn(lane, (end * i) / pieces);
     // Untranslated: this is CSS.
-    return `translate(${x}px, ${y}px) rotate(${angle}deg)`;
+    return `translate(${x}px, ${y}px)`;
   });
   // Untranslated: this is CSS.
   return element.animate({ transform }, { duration: steps * STEP_MS, easing: `steps(${steps})` });
