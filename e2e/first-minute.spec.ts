@@ -26,7 +26,7 @@ for (const [device, viewport] of [
     await page.setViewportSize(viewport);
     await openLoom(page);
     await press(page, /^Kill the leader/, 'Nothing is lost.');
-    await press(page, /^Write zoe = 100/, 'A write counts once most disks have it.');
+    await press(page, /^Write zoe = 310/, 'A write counts once most disks have it.');
     await expect(button(page, /^ann, 100/)).toHaveCount(3);
     await press(page, /^Split the data/, /^Two Regions/);
     await press(page, /^Move 30 from ann to zoe/, 'Both keys are locked.');
@@ -40,7 +40,7 @@ for (const [device, viewport] of [
     await press(page, /^Kill zoe’s leader/, 'Both changed. No money is lost.');
     await expect(button(page, /^Take the course/)).toBeInViewport({ ratio: 1 });
     await expect(button(page, /^ann,/)).toHaveCount(3);
-    await expect(button(page, /^zoe, 130/)).toHaveCount(2, SLOW);
+    await expect(button(page, /^zoe, 340/)).toHaveCount(2, SLOW);
     for (const link of ['Send your own transactions', 'See it under traffic'])
       await expect(button(page, link)).toBeInViewport({ ratio: 1 });
     await button(page, 'Play on by yourself').click();
@@ -67,7 +67,7 @@ test('a program can read the key ann, a reload keeps the tour’s step, and Star
   await press(page, /^Start over/, 'Three computers keep the same data.');
   await expect(button(page, /^ann, 100/)).toHaveCount(3);
   await button(page, 'Undo start over').click();
-  await expect(button(page, /^zoe, 100/)).toHaveCount(3, SLOW);
+  await expect(button(page, /^zoe, 310/)).toHaveCount(3, SLOW);
 
   // The tour's progress list is shown now, but should disappear for a user who arrives by a shared link.
   const acts = page.getByRole('list', { name: 'The four acts' });

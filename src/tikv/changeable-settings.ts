@@ -11,6 +11,7 @@ export const changeableSettings: readonly SettingName[] = [
   'raftstore.raft-log-gc-count-limit',
   'raftstore.raft-log-gc-size-limit',
   'raftstore.raft-log-reserve-max-ticks',
+  'raftstore.raft-log-keep-entries',
   'raftstore.max-apply-unpersisted-log-limit',
   'raftstore.leader-transfer-max-log-lag',
   'raftstore.raft-store-max-leader-lease',

@@ -60,6 +60,7 @@ export const SETTINGS = {
   'raftstore.raft-log-gc-count-limit': count([24, 196608]),
   'raftstore.raft-log-gc-size-limit': bytes([65536, 201326592]),
   'raftstore.raft-log-reserve-max-ticks': count([6, 6]),
+  'raftstore.raft-log-keep-entries': count([0, 0], [0, 1_000_000]),
   'raftstore.max-apply-unpersisted-log-limit': count([1024, 1024], [0, 1_000_000]),
   'raftstore.leader-transfer-max-log-lag': count([16, 128]),
   'raftstore.raft-store-max-leader-lease': ms([900, 9000], [1, 3_600_000]),
@@ -135,8 +136,18 @@ export type Settings = {
 /** The settings that differ from Loom's defaults. A recording stores only these. */
 export type SettingChanges = { readonly [Name in SettingName]?: Settings[Name] };
 
-/** Overrides for clusters in the app. PD merges a Region once it has shrunk to a fifth of the size of a newly split one. */
-export const PAGE_SETTINGS: SettingChanges = { 'schedule.max-merge-region-keys': 3 };
+/**
+ * Overrides for the page's clusters up to edition 6. PD merges a Region once it has shrunk to a fifth of the size of a
+ * newly split one.
+ */
+export const EARLY_PAGE_SETTINGS: SettingChanges = { 'schedule.max-merge-region-keys': 3 };
+
+/** Overrides for the page's clusters. Logs keep what the user just did, and are compacted when they grow, not by time. */
+export const PAGE_SETTINGS: SettingChanges = {
+  ...EARLY_PAGE_SETTINGS,
+  'raftstore.raft-log-keep-entries': 12,
+  'raftstore.raft-log-reserve-max-ticks': 1_000_000,
+};
 
 const DEFAULTS = Object.fromEntries(
   Object.entries(SETTINGS).map(([name, { teach }]) => [name, teach]),

@@ -3,6 +3,7 @@
 
 import { t } from '../../language/translate.ts';
 import { LIBRARY_DIALECT, type Dialect } from '../../projections/state/dialect.ts';
+import { EARLY_PAGE_SETTINGS, PAGE_SETTINGS, type SettingChanges } from '../../tikv/config.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 
@@ -21,7 +22,13 @@ export interface Meanings {
 export const MEANINGS = {
   /** Editions 1 to 6, lessons in `loom/1`, experiments and rule exercises. */
   early: {
-    dialect: { api: 'raw', firstKind: 'raw', convertsSamples: true, readsNumbers: false },
+    dialect: {
+      api: 'raw',
+      firstKind: 'raw',
+      convertsSamples: true,
+      readsNumbers: false,
+      variesValues: false,
+    },
     waits: false,
     needsAnswers: false,
     countsClients: false,
@@ -58,6 +65,10 @@ export function dialectOf({ dialect }: Meanings, { api, isTransactional }: KeyCh
 /** The dialect of the page, whose address may name an edition and an `api`. */
 export const pageDialect = (edition?: number, api?: KeyChoice['api']): Dialect =>
   dialectOf(meaningsOfEdition(edition), { api, isTransactional: true });
+
+/** The settings that a page with this dialect writes into the clusters that it makes. */
+export const pageSettings = ({ convertsSamples }: Dialect): SettingChanges =>
+  convertsSamples ? EARLY_PAGE_SETTINGS : PAGE_SETTINGS;
 
 /** Explains why this `api` cannot be used with this edition, or returns null if it can. */
 export function apiProblem(api: unknown, edition: number | null | undefined): string | null {

@@ -42,12 +42,12 @@ test('the five-click tour ends with a transfer that survives a kill', async () =
   }
   expect(pressed).toEqual([
     'Kill the leader',
-    'Write zoe = 100',
+    'Write zoe = 310',
     'Split the data',
     'Move 30 from ann to zoe',
     'Kill zoe’s leader',
   ]);
-  expect(await query(lab, 'read ann bob joe zoe')).toBe('ann 70 bob 70 joe 30 zoe 130');
+  expect(await query(lab, 'read ann bob joe zoe')).toBe('ann 70 bob 70 joe 30 zoe 340');
 });
 
 test('the raw key ann is 100 until an action converts the sample keys, and again after Undo', async () => {

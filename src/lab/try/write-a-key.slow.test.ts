@@ -1,4 +1,5 @@
-// Tests that “Write a key” never converts a key or makes a twin, whichever buttons are pressed in between.
+// Tests the values of “Write a key”, and that it never converts a key or makes a twin, whichever buttons are pressed in
+// between.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -74,6 +75,26 @@ test.each([
   expect([...new Set(kinds)]).toEqual(expected);
   expect(keysOf(lab, 'raw').filter((key) => keysOf(lab, 'txn').includes(key))).toEqual([]);
   expect(conversions(lab) > 0).toBe(cluster === 'stored by 1.1.0');
+});
+
+async function valuesWritten(lab: ClusterLab, presses: number): Promise<string[]> {
+  for (let press = 0; press < presses; press++) await runAll(lab, ['try write', 'wait 150ms']);
+  return lab.conductor.commands
+    .flatMap(({ command }) => (command.type === 'request' ? command.request : []))
+    .flatMap((request) => ('value' in request ? (request.value ?? []) : []));
+}
+
+test.each(['TxnKV', 'RawKV'] as const)('every key of %s gets its own value', async (cluster) => {
+  const values = await valuesWritten(await pageCluster(cluster, 1), 110);
+  expect(values.slice(0, 6)).toEqual(['100', '70', '30', '310', '680', '150']);
+  expect(new Set(values).size).toBe(113);
+  expect(values.slice(3).filter((value) => !/^[1-9]\d\d$/.test(value))).toEqual([]);
+});
+
+test('in edition 6, every value is 100', async () => {
+  const lab = await startInMemory({ seed: 1, edition: 6 });
+  await runAll(lab, ['wait 3s']);
+  expect(await valuesWritten(lab, 3)).toEqual(['100', '100', '100']);
 });
 
 test('in a stored cluster, the button leaves the sample keys raw even after a typed transaction', async () => {

@@ -15,6 +15,8 @@ export interface Dialect {
   readonly convertsSamples: boolean;
   /** Whether conditions treat a value that spells a number as that number. */
   readonly readsNumbers: boolean;
+  /** Whether a button gives each key that it writes a different value. */
+  readonly variesValues: boolean;
 }
 
 export const LIBRARY_DIALECT: Dialect = {
@@ -22,4 +24,5 @@ export const LIBRARY_DIALECT: Dialect = {
   firstKind: 'raw',
   convertsSamples: false,
   readsNumbers: true,
+  variesValues: true,
 };

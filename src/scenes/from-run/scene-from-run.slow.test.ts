@@ -41,7 +41,7 @@ test('four clicks become four actions and two turning points, and any action can
   expect(title).toBe('What happens when S2 fails?');
   expect(script.map((step) => [step.id, ...step.do, step.title])).toEqual([
     ['start', 'Three computers keep the same data.'],
-    ['c1-writes-zoe', 'put zoe 100', 'A write counts once most disks have it.'],
+    ['c1-writes-zoe', 'put zoe 310', 'A write counts once most disks have it.'],
     ['split-a-region', 'try split joe', 'Two Regions, each with its own leader.'],
     ['c1-moves-from-ann-to-zoe', 'try move 30 ann zoe', 'Both keys are locked.'],
     ['finished', 'Both changed. No money is lost.'],

@@ -104,12 +104,15 @@ export class PeerAdmin {
     const { storage, raw, applied } = this.#peer;
     const first = storage.firstIndex();
     const last = raw.raft.log.lastIndex();
-    const replicated = this.#replicatedIndex();
+    // The newest entries are left out of every count. Each compaction adds an entry, so an idle log would otherwise be
+    // compacted forever.
+    const lastSpare = last - this.#settings['raftstore.raft-log-keep-entries'];
+    const replicated = Math.min(this.#replicatedIndex(), lastSpare);
     let index = replicated;
     if (applied - first >= this.#settings['raftstore.raft-log-gc-count-limit'] || this.#isLarge()) {
       index = Math.max(first + Math.floor((last - first) / 2), replicated);
     } else {
-      if (replicated < first || last - first < 3) return null;
+      if (replicated < first || lastSpare - first < 3) return null;
       const isBelowThreshold =
         replicated - first < this.#settings['raftstore.raft-log-gc-threshold'];
       if (

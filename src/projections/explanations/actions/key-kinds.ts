@@ -16,6 +16,7 @@ import { newestValue } from '../../state/mvcc.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { World } from '../../state/world.ts';
 import { versionsNow, versionsOfKey } from '../../topics/transactions/key-lookup.ts';
+import { BALANCE } from './offer.ts';
 
 export interface KnownKey {
   readonly space: KeySpace;
@@ -145,7 +146,7 @@ export const takesSamples = (world: World): boolean =>
     (world.samples.raw.length > 0 && world.samples.raw.length < STORED_SAMPLES_MAX)) &&
   rawKeys(world).every(({ key }) => world.samples.raw.includes(key));
 
-const FIRST_NAMES = ['ann', 'bob', 'joe', 'zoe', 'eve', 'kim', 'max', 'sam'];
+const NAMES = [...new Set(['ann', 'bob', 'joe', 'zoe', 'eve', 'kim', 'max', 'sam', ...PEOPLE])];
 
 /** Returns the names that traffic, or a write with an unknown outcome, may still create. */
 const possibleNames = (world: World): Bytes[] => [
@@ -171,8 +172,21 @@ export const takenNames = (world: World): Set<Bytes> =>
 export function* freeNames(world: World): Generator<Bytes, never> {
   const taken = takenNames(world);
   for (let round = 1; ; round++)
-    for (const person of new Set([...FIRST_NAMES, ...PEOPLE])) {
+    for (const person of NAMES) {
       const name = round === 1 ? person : `${person}${round}`;
       if (!taken.has(name)) yield name;
     }
+}
+
+/**
+ * Returns the key and value for a button's next write. The value follows from the name, and differs for each of the
+ * first 900 names. It has three digits, so it fits a tile and covers any button's transfer. The first 90 are round.
+ */
+export function nextPair(world: World): { readonly key: Bytes; readonly value: Bytes } {
+  const key = freeNames(world).next().value;
+  if (!world.dialect.variesValues) return { key, value: BALANCE };
+  const [person = '', round = '1'] = key.split(/(\d+)/);
+  const place = NAMES.indexOf(person) + NAMES.length * (Number(round) - 1);
+  // 37 and 90 share no factor, so the steps reach every multiple of ten before one repeats.
+  return { key, value: `${100 + 10 * ((37 * place) % 90) + (Math.floor(place / 90) % 10)}` };
 }

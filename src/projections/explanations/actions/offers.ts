@@ -19,12 +19,11 @@ import { nodeName, nodeNames, shown } from '../../state/format.ts';
 import { newLink, type World } from '../../state/world.ts';
 import { leaderOfKey } from '../../topics/transactions/key-lookup.ts';
 import { heldLocks } from '../../topics/transactions/transaction.ts';
-import { freeNames, kindToCreate, takesSamples } from './key-kinds.ts';
+import { kindToCreate, nextPair, takesSamples } from './key-kinds.ts';
 import { loadOffer } from './load-offer.ts';
 import { conflictOffer, moveOffer, paymentOffer } from './money-offers.ts';
 import { freeClients, knowsLeader, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
 import {
-  BALANCE,
   inTransaction,
   requestCommands,
   unavailable,
@@ -98,7 +97,7 @@ function writeOffer(world: World, restartsStores: boolean): ActionOffer {
   const [client] = freeClients(world);
   if (client === undefined) return unavailable(noFreeClient());
   const space = kindToCreate(world);
-  const pair = { key: freeNames(world).next().value, value: BALANCE };
+  const pair = nextPair(world);
   if (space === 'txn' && pdLeader(world) === null) return unavailable(needsTimestampWords(world));
   const obstacle = writeObstacle(world, client, space, [pair.key]);
   if (obstacle !== null) return unavailable(obstacle);

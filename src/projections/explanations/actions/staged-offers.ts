@@ -16,11 +16,10 @@ import {
 import { mapRegions, reaches } from '../../topics/cluster/region-map.ts';
 import { regionOfKey, versionsOfKey } from '../../topics/transactions/key-lookup.ts';
 import { lockedKeys } from '../../topics/transactions/transaction.ts';
-import { freeNames } from './key-kinds.ts';
+import { freeNames, nextPair } from './key-kinds.ts';
 import { moveOffer } from './money-offers.ts';
 import { freeClients, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
 import {
-  BALANCE,
   inTransaction,
   requestCommands,
   unavailable,
@@ -67,12 +66,12 @@ const isLastWriteLogged = ({ deeds }: World): boolean => deeds.list.at(-1)?.entr
 export function cutOffer(world: World): ActionOffer {
   const [client] = freeClients(world);
   if (client === undefined) return unavailable(noFreeClient());
-  const key = freeNames(world).next().value;
+  const pair = nextPair(world);
+  const { key } = pair;
   const [leader] = leaderAndSuccessors(world, regionOfKey(world, key) ?? 0);
   if (leader === undefined) return tooFewFollowers();
   const obstacle = writeObstacle(world, client, 'txn', [key]);
   if (obstacle !== null) return unavailable(obstacle);
-  const pair = { key, value: BALANCE };
   const write = world.dialect.convertsSamples
     ? inTransaction(nextTransaction(world), { type: 'txn-put', ...pair })
     : [{ type: 'put', ...pair, space: 'txn' } as const];

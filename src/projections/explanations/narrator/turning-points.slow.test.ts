@@ -94,7 +94,7 @@ describe.each(
       NEXT,
     ]);
     expect(readable).toMatch(
-      /waits for a majority.*c1 tries again.*c1 wrote \w+ = 100\. \/ S\d still has the first try/,
+      /waits for a majority.*c1 tries again.*c1 wrote \w+ = 310\. \/ S\d still has the first try/,
     );
     expect(ending).toMatch(/^S\d discarded its write of \w+\..*c1 tried again/);
     expect(story).toContain('discarded');
@@ -142,7 +142,7 @@ test.each([
   [['try cut', 'load hot 20/s for 2s', 'heal'], /S2 discarded its write/],
   [
     ['try cut; wait 1500ms; heal'],
-    /S2 discarded its write.*c1 tries again.*c1 wrote zoe = 100\. \/ S2 discarded/,
+    /S2 discarded its write.*c1 tries again.*c1 wrote zoe = 310\. \/ S2 discarded/,
   ],
   [['kill s2; campaign s1; campaign s3'], /S1 and S3 split the vote.*with a split vote/],
   [['pause s2', 'resume s2'], /no leader for 1\.1\ss.*S2 caught up/],

@@ -33,17 +33,17 @@ test('each click is listed as one action, and setup commands are not', async () 
   const actions = rows.filter(({ kind }) => kind === 'action');
   expect(actions.map(({ text }) => text)).toMatchInlineSnapshot(`
     [
-      "You asked to write zoe = 100.",
+      "You asked to write zoe = 310.",
       "You asked PD to split the Region at joe.",
       "You sent 30 from ann to zoe.",
       "You sent 2 transfers at once.",
       "You asked to read ann as of 1.0 s ago.",
-      "You asked to write eve = 100.",
+      "You asked to write eve = 680.",
       "You killed S2.",
       "You restarted S2.",
       "You killed S3. You started 2 elections at once.",
-      "You asked S1 to compact its log up to entry 18. You restarted S3.",
-      "You asked to write max = 100. You cut S1 off from S2 and S3.",
+      "You asked S1 to compact its log up to entry 16. You restarted S3.",
+      "You asked to write max = 520. You cut S1 off from S2 and S3.",
       "You healed the network.",
       "You set c1 to die mid-commit. You sent 30 from bob to zoe.",
       "You asked to read zoe.",

@@ -42,6 +42,10 @@ const DESCRIPTIONS: Readonly<Record<SettingName, () => string>> = {
     ),
   'raftstore.raft-log-reserve-max-ticks': () =>
     t('After this many checks, a leader deletes smaller numbers of entries too.'),
+  'raftstore.raft-log-keep-entries': () =>
+    t(
+      'A leader keeps this many of the newest entries, unless the log reaches its count or size limit. TiKV has no such setting.',
+    ),
   'raftstore.max-apply-unpersisted-log-limit': () =>
     t(
       'How many committed entries a leader may apply before its own disk has them. With 0 it waits for its disk.',

@@ -1,6 +1,6 @@
 // Simulates a new user's first session without a page: the initial cluster, and the tour's button.
 
-import { pageDialect } from '../../../lab/dialects/meanings.ts';
+import { pageDialect, pageSettings } from '../../../lab/dialects/meanings.ts';
 import type { Dialect } from '../../../projections/state/dialect.ts';
 import { must } from '../../../base/assert.ts';
 import { printTry } from '../../../lab/commands/print-try-request.ts';
@@ -13,7 +13,6 @@ import { type Tour, tourOf } from '../../../projections/explanations/actions/tou
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import { keysIn } from '../../../projections/pictures/cluster/replica-keys.ts';
 import { replayOn } from '../../../sim/replay.ts';
-import { PAGE_SETTINGS } from '../../../tikv/config.ts';
 
 /** Starts the cluster that a new user sees, with the sample keys written. */
 export async function firstVisit(
@@ -23,7 +22,7 @@ export async function firstVisit(
 ): Promise<ClusterLab> {
   const lab = await startInMemory({
     seed,
-    cluster: { settings: PAGE_SETTINGS },
+    cluster: { settings: pageSettings(dialect) },
     dialect,
     onRecords,
   });

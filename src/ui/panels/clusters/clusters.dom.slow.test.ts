@@ -58,6 +58,19 @@ test('New cluster explains each choice, and creates what was chosen', async () =
   expect(await page.newCommands()).toEqual(['kill s2']);
 });
 
+test.each([
+  ['', 12],
+  ['&edition=6', undefined],
+])('with the address ?bench%s, new clusters keep %s entries', async (query, kept) => {
+  const page = await openPage(`?bench&storage=memory${query}`);
+  const first = cluster(page);
+  await fromMenu(page, /^New cluster/);
+  await page.click('Create');
+  expect(cluster(page)?.id).not.toBe(first?.id);
+  for (const each of [first, cluster(page)])
+    expect(each?.settings?.['raftstore.raft-log-keep-entries']).toBe(kept);
+});
+
 test('New cluster offers both kinds of keys, and Start over keeps the kind', async () => {
   const page = await openPage('?bench&seed=1&storage=memory');
   const kindsWritten = async (): Promise<string[]> => {

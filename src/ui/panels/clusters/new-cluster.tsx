@@ -1,11 +1,12 @@
 // Renders the form for a new cluster, which asks for the kind of keys, the number of stores, PD members and zones, and the seed.
 
 import { useState, type FormEvent } from 'react';
+import { pageSettings } from '../../../lab/dialects/meanings.ts';
 import { paragraph, t } from '../../../language/translate.ts';
+import type { Dialect } from '../../../projections/state/dialect.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { withPds, withZones, ZONED_REPLICAS } from '../../../sim/cluster-config.ts';
 import { SEED_MAX } from '../../../sim/recording.ts';
-import { PAGE_SETTINGS } from '../../../tikv/config.ts';
 import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import { freshSeed } from '../../actions/fresh-seed.ts';
 import { Button } from '../../components/button.tsx';
@@ -21,12 +22,13 @@ const KINDS: readonly KeySpace[] = ['txn', 'raw'];
 // Untranslated: these are the names of TiKV's two APIs.
 const KIND_NAMES = { txn: 'TxnKV', raw: 'RawKV' } as const;
 
-const addressKind = ({ dialect }: World): KeySpace | null => dialect.api;
+const addressDialect = ({ dialect }: World): Dialect => dialect;
 
 /** The form appears in a dialog, and on the page shown when a cluster is open in another tab. */
 export function NewClusterForm({ onClose }: { onClose: () => void }) {
   const session = useSession();
-  const fixedKind = useLiveModel(addressKind);
+  const dialect = useLiveModel(addressDialect);
+  const fixedKind = dialect.api;
   const [chosenKind, setKind] = useState<KeySpace>('txn');
   const kind = fixedKind ?? chosenKind;
   const [stores, setStores] = useState(3);
@@ -47,7 +49,7 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
         clients: zones,
         seed: number,
         settings: {
-          ...withZones(withPds(PAGE_SETTINGS, pds), zones),
+          ...withZones(withPds(pageSettings(dialect), pds), zones),
           ...(chosenKind === 'raw' && { 'client.raw-keys': true }),
         },
       });
