@@ -2,7 +2,7 @@
 // same kind are merged, but never across a user action, so that causes stay before their effects.
 
 import type { EventOfType } from '../../sim/record.ts';
-import { isSplitByLoad } from '../state/cluster.ts';
+import { splitCause } from '../state/cluster.ts';
 import type { Mark } from '../../sim/mark.ts';
 import { equalPlain, withFields } from '../../base/plain.ts';
 import type { Command } from '../../sim/command.ts';
@@ -168,7 +168,7 @@ export function noteSplit(
     .filter(({ startKey }) => startKey !== oldRegion.startKey)
     .flatMap((each) => mapped(each).from ?? []);
   const isOrdered = operatorOn(world.pd, region)?.plan.kinds.includes('split') === true;
-  const isLoadSplit = isSplitByLoad(world.regions[region]!, regions);
+  const isLoadSplit = splitCause(world.regions[region]!, regions).byLoad === true;
   const byLoad = isLoadSplit && (!earlier || earlier.byLoad);
   const bySize = !isOrdered && !isLoadSplit && earlier?.bySize !== false;
   const before = earlier?.before ?? count;

@@ -1,6 +1,6 @@
 // Tracks a replica's life: creation, log compaction, snapshots, membership changes, splits, leases and removal.
 
-import { isSplitByLoad } from '../state/cluster.ts';
+import { splitCause } from '../state/cluster.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
@@ -104,6 +104,7 @@ export function foldReplica(
         size: event.size,
         count: event.count,
         ...(event.why === 'load' && { byLoad: true as const }),
+        ...((event.why === 'size' || event.why === 'keys') && { isFull: true as const }),
       };
       own(world, world, 'regions')[event.region] = { ...known, splitAsked };
       return;
@@ -115,7 +116,7 @@ export function foldReplica(
       replica.described = part;
       if (known === undefined || !isNewer(part, known.region)) return;
       splitData(world, known, event.regions);
-      markSplit(world, at, event, isSplitByLoad(known, event.regions));
+      markSplit(world, at, event, splitCause(known, event.regions));
       return;
     }
     case 'raftstore/lease-changed':

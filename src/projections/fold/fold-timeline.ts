@@ -4,7 +4,7 @@ import type { EventOfType } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import { own, type Writable } from '../state/copy-on-write.ts';
-import type { NodeStatus } from '../state/cluster.ts';
+import type { NodeStatus, SplitCause } from '../state/cluster.ts';
 import type { Replica } from '../state/raft.ts';
 import { mapped } from '../topics/cluster/region-map.ts';
 import { isLinkRepair } from '../topics/network/link.ts';
@@ -135,7 +135,7 @@ export function markStores(world: World, at: Micros): void {
 }
 
 /** Adds one mark for each boundary between adjacent parts. The last part keeps the Region's id. */
-export function markSplit(world: World, at: Micros, event: SplitEvent, byLoad: boolean): void {
+export function markSplit(world: World, at: Micros, event: SplitEvent, cause: SplitCause): void {
   const { region, index, from: before } = event;
   const inOrder = event.regions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
   for (const [i, part] of inOrder.entries()) {
@@ -144,6 +144,6 @@ export function markSplit(world: World, at: Micros, event: SplitEvent, byLoad: b
     if (left === undefined || key === null) continue;
     const parts = [left, part] as const;
     const mark = { at, region, made: left.id, key, index, before, parts };
-    addMark(ownMarks(world, 'splits'), { ...mark, ...(byLoad && { byLoad }) });
+    addMark(ownMarks(world, 'splits'), { ...mark, ...cause });
   }
 }

@@ -78,21 +78,28 @@ export interface RegionState {
   /** Whether the Region's entire history was applied. False if the recording starts from disks that hold data. */
   readonly whole: boolean;
   /** The encoded keys at which the leader last requested a split, and the epoch's version at that time. */
-  readonly splitAsked?: {
+  readonly splitAsked?: SplitCause & {
     readonly keys: readonly Bytes[];
     readonly version: number;
     readonly term: number;
     /** The Region's bytes and rows, as the leader counted them. */
     readonly size: number;
     readonly count: number;
-    readonly byLoad?: true;
   };
 }
 
-/** Whether these parts come from a split that the Region's leader requested because of read load. */
-export const isSplitByLoad = ({ splitAsked }: RegionState, parts: readonly Region[]): boolean =>
-  splitAsked?.byLoad === true &&
-  parts.some(
-    ({ endKey, epoch }) =>
-      endKey === splitAsked.keys[0] && epoch.version === splitAsked.version + 1,
+/** Why a leader split its Region by itself: it had too many reads, or too much data. Neither is set if it was told to. */
+export interface SplitCause {
+  readonly byLoad?: true;
+  readonly isFull?: true;
+}
+
+/** Returns the cause of the split that made these parts. */
+export function splitCause({ splitAsked }: RegionState, parts: readonly Region[]): SplitCause {
+  if (splitAsked === undefined) return {};
+  const { keys, version, byLoad, isFull } = splitAsked;
+  const isAsked = parts.some(
+    ({ endKey, epoch }) => endKey === keys[0] && epoch.version === version + keys.length,
   );
+  return isAsked ? { ...(byLoad && { byLoad }), ...(isFull && { isFull }) } : {};
+}

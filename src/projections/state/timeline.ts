@@ -6,6 +6,7 @@ import type { Command } from '../../sim/command.ts';
 import type { OperatorReason } from '../../tikv/pd/operator-types.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import type { NodeStatus } from './cluster.ts';
+import type { SplitCause } from './cluster.ts';
 
 export interface Timeline {
   readonly terms: Readonly<Record<RegionId, readonly TermSpan[]>>;
@@ -53,7 +54,7 @@ export interface WriteMark {
 }
 
 /** A Region split, recorded when the first store applies it. */
-export interface SplitMark {
+export interface SplitMark extends SplitCause {
   readonly at: Micros;
   /** The right part, which keeps the Region's id, and the left part, which is new. */
   readonly region: RegionId;
@@ -65,7 +66,6 @@ export interface SplitMark {
   /** The Region before the split, and its left and right parts. */
   readonly before: Region;
   readonly parts: readonly [left: Region, right: Region];
-  readonly byLoad?: true;
 }
 
 /** One merge attempt, starting with PD's order. Each time is null until the first store reaches that step. */

@@ -1,9 +1,12 @@
-// Chooses the figure (diagram) that illustrates the narrator's headline, from the structured facts behind its text.
+// Chooses the figure (diagram) and the Region that the narrator's headline leads to, from the facts behind its text.
 
+import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
-import { operation } from '../../topics/cluster/selectors.ts';
+import { hasManyRegions, operation } from '../../topics/cluster/selectors.ts';
+import { regionOfKey } from '../../topics/transactions/key-lookup.ts';
+import { txnOf } from '../../topics/transactions/transaction.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
 import type { Claim, NarrationKind, Narration } from '../narrator/narration.ts';
 
@@ -101,6 +104,35 @@ export function headlineLinks(world: World, narration: Narration): HeadlineLinks
       : null,
     region: region ?? clientOp?.region ?? null,
   };
+}
+
+/** Returns the Region that a headline with these claims is about, if it is exactly one of several. */
+export function onlyRegionOf(world: World, claims: readonly Claim[]): RegionId | null {
+  const [region, ...others] = new Set(claims.flatMap((claim) => regionsIn(world, claim)));
+  const isOne = region !== undefined && others.length === 0 && region in world.regions;
+  return isOne && hasManyRegions(world) ? region : null;
+}
+
+function regionsIn(world: World, claim: Claim): RegionId[] {
+  const regionsOf = (keys: readonly Bytes[]): RegionId[] =>
+    keys.flatMap((key) => regionOfKey(world, key) ?? []);
+  switch (claim.type) {
+    case 'operator':
+      return [world.pd.operators[claim.id]?.plan.regionId ?? []].flat();
+    case 'op':
+      return [operation(world, claim.op)?.region ?? []].flat();
+    case 'txn': {
+      const { buffer = [], move } = txnOf(world, claim.startTs) ?? {};
+      return regionsOf(move ? [move.from, move.to] : buffer.map(([key]) => key));
+    }
+    case 'region': {
+      // A split is about both of its parts.
+      const split = world.timeline.splits.findLast(({ made }) => made === claim.region);
+      return claim.is === 'split-off' && split ? [split.made, split.region] : [claim.region];
+    }
+    default:
+      return 'region' in claim ? [claim.region] : [];
+  }
 }
 
 function figureOf(world: World, { kind, claims }: Narration): Figure | undefined {

@@ -1,6 +1,6 @@
 // The entry point of the narrator, which writes the headline about what the cluster is doing. It describes the result
-// of the user's last action, or what that action is waiting for. Only a violated invariant, a lost majority or lost
-// data takes priority.
+// of the user's last action, or what that action is waiting for. Only a violated invariant, a lost majority, lost
+// data or a fresh split takes priority.
 
 import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -19,6 +19,7 @@ import {
 } from './faults.ts';
 import { answerItem, narrateItem, narrateLoad } from './activity-narration.ts';
 import { isSplit, joinStory, narrateRepairs, splitStory } from './regions.ts';
+import { withFreshSplit } from './fresh-split.ts';
 import { interruptedStory, requestStory } from './requests.ts';
 import { withClaims, itemClaims, narrating, type Story, type Narration } from './narration.ts';
 import {
@@ -55,10 +56,10 @@ export function narrate(
         joinStory(world, at, lastCommand) ??
         discardedSince(world, lastCommand.at) ??
         faultStory(world, lastCommand)));
-  return (
-    narrateTie(world) ??
-    (story ? (changeAfter(world, at, story) ?? story.narration) : fallbackNarration(world, at))
-  );
+  const usual = story
+    ? (changeAfter(world, at, story) ?? story.narration)
+    : fallbackNarration(world, at);
+  return narrateTie(world) ?? withFreshSplit(world, at, usual);
 }
 
 /** Adds the result of the user's last request to an alarm headline, so that the alarm does not hide it. */

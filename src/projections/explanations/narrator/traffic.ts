@@ -18,6 +18,7 @@ import { narrateDiagnosis, sendingWords } from './bottlenecks.ts';
 import { faultStory } from './faults.ts';
 import { narrate, workStory } from './narrate.ts';
 import { fitHeadline, narrateItem } from './activity-narration.ts';
+import { narrateSplit } from './fresh-split.ts';
 import { isSplit } from './regions.ts';
 import { narrating, type NarrationKind, type Narration } from './narration.ts';
 import { missingStores, outClaims, regionClaims, problemsOf } from './cluster-problems.ts';
@@ -107,16 +108,10 @@ function recentEvent(
   usual: Narration,
 ): Narration | null {
   const since = Math.max(at - HEADLINE_TIME, last?.at ?? 0);
-  const split = world.timeline.splits.findLast((each) => each.byLoad && each.at > since);
-  if (split !== undefined) {
-    const narrateAs = narrating('split', 'rest', regionClaims([split.made], 'split-off'));
-    return narrateAs(
-      t('A busy Region split by itself.'),
-      t(
-        'Its reads stayed above the threshold for ten seconds. Each part can now have a leader on a different store.',
-      ),
-    );
-  }
+  const split = world.timeline.splits.findLast(
+    (each) => (each.byLoad || each.isFull) && each.at > since,
+  );
+  if (split !== undefined) return narrateSplit(world, at, split);
   if (last === undefined || last.command.type === 'load' || last.at < at - HEADLINE_TIME)
     return null;
   const refusal = newestItem(

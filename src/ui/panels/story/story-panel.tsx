@@ -2,13 +2,17 @@
 
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
+import { onlyRegionOf } from '../../../projections/explanations/actions/headline-links.ts';
 import { familyOf } from '../../../projections/pictures/views/names.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { showRegion } from '../../actions/table/one-region-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { lazily } from '../../components/lazy-component.ts';
 import { Loading } from '../../components/loading.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
 import { unbroken } from '../../drawing/words.ts';
+import { useModel } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { closeSide, showSide } from '../../state/selection/panels.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
@@ -23,6 +27,7 @@ const ClassicCases = lazily(() => import('./step-table-buttons.tsx'), 'ClassicCa
 
 export function StoryPanel(): ReactNode {
   const { what, then, claims } = useNarration();
+  const region = useModel((world) => onlyRegionOf(world, claims), [claims]);
   const [keepsHeight, setKeepsHeight] = useState(false);
   const head = useRef<HTMLDivElement>(null);
   const note = useScene(({ watched }) => watched?.note ?? null);
@@ -39,7 +44,12 @@ export function StoryPanel(): ReactNode {
         {note !== null && <WatchedNote note={note} />}
         <div ref={head}>
           {/* Omit the explanation while a diagram is open, because the diagram has its own. */}
-          <HeadlineText what={what} then={isFigure ? null : then} keepsHeight={keepsHeight} />
+          <HeadlineText
+            what={what}
+            then={isFigure ? null : then}
+            region={region}
+            keepsHeight={keepsHeight}
+          />
           {ViewPanel === undefined && (
             <div
               className="next-step"
@@ -91,6 +101,8 @@ export function StoryPanel(): ReactNode {
 interface HeadlineTextProps {
   readonly what: string;
   readonly then: string | null;
+  /** The Region that a click on the headline opens, if any. */
+  readonly region: RegionId | null;
   /** Set while the pointer is on a button below the text, so that the button stays in place. */
   readonly keepsHeight: boolean;
 }
@@ -98,7 +110,7 @@ interface HeadlineTextProps {
 /** The font scales to try when fitting a longer headline into the fixed height. If none fits, the box grows. */
 const SIZES = [1, 0.93, 0.87];
 
-function HeadlineText({ what, then, keepsHeight }: HeadlineTextProps) {
+function HeadlineText({ what, then, region, keepsHeight }: HeadlineTextProps) {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const box = ref.current;
@@ -115,10 +127,24 @@ function HeadlineText({ what, then, keepsHeight }: HeadlineTextProps) {
     }
     box.style.height = `${box.scrollHeight}px`;
   });
+  const words = <Phrased text={unbroken(what)} />;
   return (
     <div className="headline-words" ref={ref}>
       <h2 className="job-headline">
-        <Phrased text={unbroken(what)} />
+        {region === null ? (
+          words
+        ) : (
+          <button
+            type="button"
+            title={t('Show the replicas of Region {region}', { region })}
+            onClick={() => {
+              showRegion(region);
+              closeSide('now');
+            }}
+          >
+            {words}
+          </button>
+        )}
       </h2>
       {then !== null && <p className="job-text">{unbroken(then)}</p>}
     </div>
