@@ -94,7 +94,7 @@ describe.each(
       NEXT,
     ]);
     expect(readable).toMatch(
-      /waits for a majority.*c1 tries again.*c1 wrote \w+ = 310\. \/ S\d still has the first try/,
+      /waits for a majority.*c1 tries again.*c1 wrote eve = 680\. \/ S\d still has the first try/,
     );
     expect(ending).toMatch(/^S\d discarded its write of \w+\..*c1 tried again/);
     expect(story).toContain('discarded');
