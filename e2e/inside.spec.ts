@@ -80,7 +80,7 @@ test('rows shown as on disk match IndexedDB, when idle and after a kill @ci', as
     'put eve 6',
     "wait until {peer('s2').applied == region('r1').lastIndex && op(8).ended}",
   );
-  await expect(unsynced).toContainText(/^eve @\d+½6/);
+  await expect(unsynced).toContainText(/^eve @\d+6/);
   await run('wait 100ms');
   await inside.getByRole('button', { name: 'Cut S2’s power' }).click();
   await expect(unsynced).toHaveCount(0);

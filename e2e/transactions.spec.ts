@@ -52,7 +52,7 @@ test('from the first screen, six clicks commit a transaction, and 14 cause a con
   await button(page, 'Workbench').click();
   await button(page, 'Transactions').click();
   await commitThenConflict(page, (client, names) => clickSteps(page, client, ...names));
-  await expect(page.getByRole('img', { name: /^ann: 100 @\d+½, 70 @\d+, 50 @\d+$/ })).toBeVisible();
+  await expect(page.getByRole('img', { name: /^ann: 100 @\d+, 70 @\d+, 50 @\d+$/ })).toBeVisible();
   await shoot(page, 'steps-conflict');
 });
 

@@ -24,6 +24,7 @@ import {
 import { hiddenCauseOf } from '../topics/clients/hidden-cause.ts';
 import { unseenBy } from '../topics/clients/other-key-space.ts';
 import { errorsIn } from '../topics/programs/wire.ts';
+import { sharePosition } from './fold-mvcc.ts';
 import { endWrite, markWrite } from './fold-timeline.ts';
 import { own, ownClient, ownEntry, type Writable } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
@@ -167,6 +168,7 @@ export function foldPlainWrite(
   event: EventOfType<'client/autocommit-begun'>,
 ): void {
   const { op, startTs } = event;
+  sharePosition(world, ({ timestamp }) => timestamp === startTs);
   const operation = ownOperation(world, client, (each) => each.op === op);
   if (operation === undefined) return;
   const { request } = operation;

@@ -13,6 +13,7 @@ import {
   TIMESTAMPS_KEPT,
   VERSIONS_KEPT,
   valueOf,
+  type IssuedTimestamp,
   type KeyVersions,
   type LockRow,
   type WriteRow,
@@ -74,6 +75,9 @@ export function foldVersions(world: World, at: Micros, node: NodeId, event: RowE
       return;
     case 'mvcc/write-written':
       putRow(versions, 'writes', writeRowOf(event), (each) => each.commitTs);
+      // A new leader's first write commits just above the leader's own timestamp, if that is the later one.
+      if (event.isAutocommit)
+        sharePosition(world, (each) => each.isStores && each.timestamp + 1 === event.commitTs);
       return;
     case 'mvcc/write-removed':
       for (const { commitTs, startTs } of versions.writes)
@@ -160,9 +164,27 @@ export function foldTimestamps(world: World, event: PdEvent): void {
   const given = own(world, own(world, world, 'transactions'), 'given');
   const { timestamp, count } = event;
   const before = world.pd.given - count;
+  const taker = world.nodes[event.to]?.kind === 'store' && ({ isStores: true } as const);
   for (let i = Math.max(0, count - TIMESTAMPS_KEPT); i < count; i++)
-    given.push({ timestamp: timestamp - count + 1 + i, n: before + i + 1 });
+    given.push({ timestamp: timestamp - count + 1 + i, n: before + i + 1, ...taker });
   while (given.length > TIMESTAMPS_KEPT) given.shift();
+}
+
+/** A plain write's timestamp is among this many of the newest, unless the write was held up for very long. */
+const RECENT_TIMESTAMPS = 64;
+
+/** Gives a plain write's commit the position of the timestamp just below it, so that its label is a whole number. */
+export function sharePosition(
+  world: World,
+  isBelow: (issued: IssuedTimestamp) => boolean | undefined,
+): void {
+  const { given } = world.transactions;
+  for (let i = given.length - 1; i >= Math.max(0, given.length - RECENT_TIMESTAMPS); i--) {
+    const issued = given[i]!;
+    if (!isBelow(issued)) continue;
+    own(world, own(world, world, 'transactions'), 'given')[i] = { ...issued, isPlainWrite: true };
+    return;
+  }
 }
 
 /** Forgets the versions on a destroyed disk. */

@@ -247,6 +247,10 @@ export const ENCOUNTERS_KEPT = 16;
 export interface IssuedTimestamp {
   readonly timestamp: number;
   readonly n: number;
+  /** A new leader took this timestamp, to commit nothing below it. */
+  readonly isStores?: true;
+  /** A plain write commits at the very next value. No reader has this timestamp, so both share the position. */
+  readonly isPlainWrite?: true;
 }
 
 export const TIMESTAMPS_KEPT = 2048;
@@ -303,23 +307,33 @@ export function versionsOn(
   return versions[store]?.find((each) => each.key === key) ?? null;
 }
 
-/** Returns the actual PD timestamp at a position, or null if it is too old or was never issued. */
-export const timestampAt = ({ given }: Transactions, position: number): number | null =>
-  given.find(({ n }) => n === position)?.timestamp ?? null;
+/** Returns the latest timestamp that has this position, or null if it is too old or was never issued. */
+export function timestampAt({ given }: Transactions, position: number): number | null {
+  const index = given.findIndex(({ n }) => n === position);
+  const issued = given[index];
+  if (issued === undefined) return null;
+  const next = issued.timestamp + 1;
+  return issued.isPlainWrite && given[index + 1]?.timestamp !== next ? next : issued.timestamp;
+}
 
 /** Like `timestampAt`, but approximates the timestamp for a position outside the known range. */
-export function timestampNear({ given }: Transactions, n: number): number {
+export function timestampNear(transactions: Transactions, n: number): number {
+  const { given } = transactions;
   const first = given[0];
   const last = given.at(-1);
   if (first === undefined || last === undefined) return n;
   if (n < first.n) return first.timestamp - (first.n - n);
   if (n > last.n) return last.timestamp + (n - last.n);
-  return given[n - first.n]?.timestamp ?? last.timestamp;
+  return timestampAt(transactions, n) ?? last.timestamp;
 }
 
 /** The newest timestamp that PD has issued, up to and including `ts`. */
 const issuedUpTo = ({ given }: Transactions, ts: number): IssuedTimestamp | undefined =>
   given[countWhile(given, ({ timestamp }) => timestamp <= ts) - 1];
+
+/** How far `ts` lies beyond the position of a timestamp that PD issued. */
+const beyondIssued = ({ timestamp, isPlainWrite }: IssuedTimestamp, ts: number): number =>
+  Math.max(0, ts - timestamp - (isPlainWrite ? 1 : 0));
 
 /**
  * Returns a timestamp's position as a number, for drawing. A commit timestamp that a store calculated falls between two
@@ -329,7 +343,7 @@ export function tsPosition(transactions: Transactions, ts: PlainTs): number | nu
   if (ts === 'max') return null;
   const at = issuedUpTo(transactions, ts);
   if (at === undefined) return null;
-  const beyond = Math.min(ts - at.timestamp, 1000);
+  const beyond = Math.min(beyondIssued(at, ts), 1000);
   return at.n + beyond / (beyond + 1);
 }
 
@@ -338,5 +352,5 @@ export function ordinalOf(transactions: Transactions, ts: PlainTs): string | nul
   if (ts === 'max') return t('the newest');
   const at = issuedUpTo(transactions, ts);
   if (at === undefined) return null;
-  return at.timestamp === ts ? `${at.n}` : `${at.n}½`;
+  return beyondIssued(at, ts) === 0 ? `${at.n}` : `${at.n}½`;
 }

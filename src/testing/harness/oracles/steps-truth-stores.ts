@@ -49,6 +49,9 @@ export class StoredTruth {
   readonly rolledBack = new Set<number | null>();
   readonly prewriting = new Set<number | null>();
   readonly #timestamps: number[] = [];
+  /** The timestamps that a plain write took, or that a store took just below a plain write's commit. */
+  readonly #plainWrites = new Set<number>();
+  readonly #takenByStores = new Set<number>();
   readonly #applied = new Map<number, number>();
   /** The MVCC records of the entry being applied. They count only for the first replica that applies it. */
   #entry: JournalRecord[] = [];
@@ -60,6 +63,11 @@ export class StoredTruth {
     const { n, at, event } = record;
     if (at !== this.#at) this.#unanswered = [];
     this.#at = at;
+    if (event.type === 'pd/tso-given' && event.to.startsWith('s'))
+      this.#takenByStores.add(event.timestamp);
+    const below =
+      event.type === 'mvcc/write-written' && event.isAutocommit ? Number(event.commitTs) - 1 : 0;
+    if (this.#takenByStores.has(below)) this.#plainWrites.add(below);
     if (event.type === 'mvcc/key-read') {
       const { key, readTs, startTs, found } = event;
       const source = found
@@ -68,7 +76,8 @@ export class StoredTruth {
       const read: Read = { n, key, readTs, source };
       this.reads.push(read);
       this.#unanswered.push(read);
-    } else if (event.type.startsWith('mvcc/')) this.#entry.push(record);
+    } else if (event.type === 'client/autocommit-begun') this.#plainWrites.add(event.startTs);
+    else if (event.type.startsWith('mvcc/')) this.#entry.push(record);
     else if (event.type === 'raftstore/applied') {
       const rows = this.#entry.splice(0).filter((row) => row.at === at);
       if (event.index <= (this.#applied.get(event.region) ?? 0)) return;
@@ -151,6 +160,7 @@ export class StoredTruth {
   /** Formats a timestamp as the page does, by its position among those that PD has issued. */
   word(ts: number | null | undefined): string {
     const upTo = this.#timestamps.filter((each) => each <= Number(ts));
-    return `${upTo.length}${upTo.at(-1) === ts ? '' : '½'}`;
+    const isWhole = upTo.at(-1) === ts || this.#plainWrites.has(Number(ts) - 1);
+    return `${upTo.length}${isWhole ? '' : '½'}`;
   }
 }

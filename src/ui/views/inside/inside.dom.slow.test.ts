@@ -18,11 +18,7 @@ test('an entry leads to the rows that it wrote, and a row to its entry', async (
     'Election timer',
     'term 6, voted for S1',
   ]);
-  expect(page.texts('.inside-row')).toEqual([
-    'ann @3 100',
-    'bob @3 50',
-    'joe @4½ 3 not synced yet',
-  ]);
+  expect(page.texts('.inside-row')).toEqual(['ann @3 100', 'bob @3 50', 'joe @4 3 not synced yet']);
   expect(linked()).toBe('entry:9 key:joe');
 
   await clickInView(page, /^8 · term 6/);
