@@ -64,11 +64,15 @@ const STATES: readonly State[] = [
     },
   },
   {
-    name: 'the logs',
-    part: 'main',
+    name: 'a log entry',
+    part: '.selection',
     open: async (page) => {
-      await fromPanels(page, 'Logs');
-      await page.locator('[data-log=s1]').waitFor();
+      await nodeOf(page, 's2').click();
+      await page
+        .locator('.selection')
+        .getByRole('button', { name: /^Entry/ })
+        .click();
+      await page.locator('.selection .job-answer').waitFor();
     },
   },
   {

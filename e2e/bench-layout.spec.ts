@@ -36,10 +36,10 @@ const STATES: readonly State[] = [
     shows: '[role=listbox]',
   },
   {
-    name: 'Events, Logs and Links',
+    name: 'Events and Links',
     async open(page) {
       await page.keyboard.press('Escape');
-      for (const name of ['Events', 'Links', 'Logs']) await fromPanels(page, name);
+      for (const name of ['Events', 'Links']) await fromPanels(page, name);
     },
   },
   {

@@ -76,28 +76,9 @@ test('the side panel shows the story, PD’s stores, the events and the legend',
   await expect(part(page, 'Now')).toBeVisible();
 });
 
-test('the drawer shows logs and links, and is remembered for each view', async ({ page }) => {
-  const writes = Array.from({ length: 6 }, (_, i) => `put k ${i}`);
-  await openBench(page, 'put ann 100', ...writes, 'wait 3s');
-  await fromPanels(page, 'Logs');
+test('the drawer shows the links, and is remembered for each view', async ({ page }) => {
+  await openBench(page, 'put ann 100', 'wait 3s');
   await fromPanels(page, 'Links');
-  const logs = part(page, 'Logs');
-  const row = logs.locator('[data-log=s1]');
-  await expect(row).toContainText('k = 5');
-  await expect(row).not.toContainText('no-op');
-  await logs.getByRole('group').hover();
-  await page.mouse.wheel(-2000, 0);
-  await expect(row).toContainText('no-op');
-  await row.locator('.log-entry[data-index="7"]').click();
-  await expect(row.getByText('ann = 100', { exact: true })).toBeVisible();
-  await expect(sidePanel(page)).toContainText('Entry 7 is committed.');
-  await page.keyboard.press('End');
-  await expect(row).toContainText('k = 5');
-  await expect(sidePanel(page)).toContainText('A majority (2 of 3) has entry 13.');
-  await logs.getByRole('button', { name: 'Filter' }).click();
-  await page.getByRole('menuitemcheckbox', { name: 'S1' }).click();
-  await page.keyboard.press('Escape');
-  await expect(logs.locator('[data-log]')).toHaveCount(2);
 
   // A click only selects a link, and a drag cuts several.
   const given = (await commands(page)).length;
@@ -136,8 +117,9 @@ test('the drawer shows logs and links, and is remembered for each view', async (
   await expect(part(page, 'Events')).toBeVisible();
   await expect(part(page, 'Links')).toBeVisible();
   expect(await topOf(edge)).toBe(dragged);
-  await logs.getByRole('button', { name: 'Close the logs' }).click();
-  await expect(logs).toBeHidden();
+  await page.getByRole('button', { name: 'Close the links' }).click();
+  await expect(edge).toBeHidden();
+  await fromPanels(page, 'Links');
 
   // The first split switches the view automatically. The panels stay open, because the user did not choose that view.
   await openStopped(page, '?bench&seed=7&host=one&storage=memory');

@@ -2,28 +2,21 @@
 
 import { expect, test } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
-import { fromPanels, sidePanel } from './support/bench.ts';
+import { sidePanel } from './support/bench.ts';
 import { fitsEverySize, showStaticPage } from './support/screen-page.ts';
 
 const still = { records: ringFixture().records, at: 13_705_000 };
 
-test('the picture matches the journal, and the Logs panel adds Raft terms and entries @ci', async ({
-  page,
-}) => {
+test('the picture matches the journal @ci', async ({ page }) => {
   await showStaticPage(page, still);
   const candidate = page.getByRole('gridcell', { name: /^Store 2, Region 1, candidate/ });
   await expect(page.getByRole('gridcell', { name: /^Store 1/ })).toContainText('on disk');
   await expect(candidate).toContainText('needs 1 more vote');
   await expect(candidate).not.toContainText('term');
-
-  await fromPanels(page, 'Logs');
-  await expect(candidate).toContainText('term 7');
-  await expect(page.locator('.flight-mark', { hasText: 'vote request, term 7' })).toBeVisible();
   await expect(page.locator('.flight-mark[data-mark=doomed]')).toHaveAccessibleName(
     /vote request.*to s1/,
   );
   await expect(sidePanel(page)).toContainText('You killed S1');
-  await expect(page.locator('[data-log=s2] [data-state=disk]')).toHaveCount(1);
 });
 
 test('selecting a store shows its details without moving anything', async ({ page }) => {

@@ -2,15 +2,7 @@
 // same read again. It also checks that a message shown in flight can still be lost.
 
 import { expect, test, type Page } from './support/test.ts';
-import {
-  fromBar,
-  fromClusterMenu,
-  fromPanels,
-  nodeOf,
-  sidePanel,
-  noticeBar,
-  story,
-} from './support/bench.ts';
+import { fromBar, fromClusterMenu, nodeOf, sidePanel, noticeBar, story } from './support/bench.ts';
 import { answers, press, type } from './support/gestures.ts';
 import { frames, openLoom, openStopped, reload } from './support/live-page.ts';
 import { scrolls, smallTexts, overlappingTexts } from './support/screen-page.ts';
@@ -112,9 +104,7 @@ test('a message in flight is lost if its link is cut', async ({ page }) => {
   await expect(mark).toBeHidden();
 });
 
-test('a new five-store cluster fits with its logs, and the old cluster can be reopened', async ({
-  page,
-}) => {
+test('a new five-store cluster fits, and the old cluster can be reopened', async ({ page }) => {
   await openStopped(page, '?seed=7');
   await fromClusterMenu(page, 'New cluster');
   const dialog = page.getByRole('dialog', { name: 'New cluster' });
@@ -124,8 +114,6 @@ test('a new five-store cluster fits with its logs, and the old cluster can be re
   await expect(dialog).toBeHidden();
   await expect(page.getByRole('button', { name: /^S5/ })).toBeVisible();
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
-  await fromPanels(page, 'Logs');
-  await expect(page.locator('[data-log]')).toHaveCount(5);
   expect(await scrolls(page)).toBe(false);
   expect(await overlappingTexts(page)).toEqual([]);
 

@@ -1,6 +1,6 @@
 // Tests the workbench's headline and Story panel (the activity log) on a laptop screen.
 
-import { sidePanel, noticeBar, story } from './support/bench.ts';
+import { fromPanels, sidePanel, noticeBar, story } from './support/bench.ts';
 import { openStopped } from './support/live-page.ts';
 import { settled } from './support/settled.ts';
 import { expect, test } from './support/test.ts';
@@ -61,7 +61,7 @@ test('the headline, its action and five rows are fully visible, and a row links 
   await expect(side.getByRole('heading', { name: 'Events' })).toBeVisible();
 });
 
-test('the suggested actions lead to key moments, and the links open their figure and their Why', async ({
+test('the suggested actions lead to key moments, and the links close a figure and open Why', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 660 });
@@ -79,11 +79,10 @@ test('the suggested actions lead to key moments, and the links open their figure
   await take('Write a key', /A write counts/);
   await take('Cut off the leader mid-write', /^c1 wrote \w+\s=\s100/);
   await take('Heal the network', /discarded its write/);
-  await links.getByRole('button', { name: 'See the logs' }).click();
+  await fromPanels(page, 'Figure: each replica’s log');
   await expect(page.locator('.figure')).toBeVisible();
   await links.getByRole('button', { name: 'Back to the cluster' }).click();
   await expect(page.locator('.figure')).toHaveCount(0);
-  await expect(noticeBar(page)).not.toContainText('past');
   await take('Move money', /Both changed/);
   await take('Kill the client mid-transfer', /c1 died/);
   await take('Send a reader', /undid what \w+ left behind/);

@@ -58,12 +58,11 @@ export async function chooseEntry(page: Page, name: Name): Promise<void> {
   await settled(page);
 }
 
-/** Opens a panel or a figure from the palette. Logs and Links are toggles, so a second call closes them. */
+/** Opens a panel or a figure from the palette. Links and the figures are toggles, so a second call closes them. */
 export async function fromPanels(page: Page, name: string): Promise<void> {
-  const words = name === 'Logs' ? 'Logs and Raft numbers' : name;
   await page.keyboard.press('Control+k');
-  await page.locator('.bench-palette').getByRole('combobox').fill(words);
-  await page.getByRole('option', { name: words }).first().click();
+  await page.locator('.bench-palette').getByRole('combobox').fill(name);
+  await page.getByRole('option', { name }).first().click();
   await settled(page);
 }
 

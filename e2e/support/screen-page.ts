@@ -79,7 +79,7 @@ export function smallTexts(page: Page): Promise<string[]> {
 export function overlappingTexts(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const found: string[] = [];
-    const seen = [...document.querySelectorAll('.logs .ellipsis, .cluster-layer text')]
+    const seen = [...document.querySelectorAll('.cluster-layer text')]
       .filter((text) => text.textContent?.trim() !== '' && text.getClientRects().length > 0)
       .filter((text) => getComputedStyle(text).visibility === 'visible')
       .map((text) => ({ text, box: text.getBoundingClientRect() }));

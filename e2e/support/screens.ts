@@ -265,11 +265,10 @@ const PANELS: readonly ScreenState[] = [
   { name: 'Legend', open: click('Legend'), shows: STAGE },
   { name: 'Rules', open: ({ page }) => page.locator('.invariants-chip').click(), shows: STAGE },
   {
-    name: 'Events, Links and Logs',
+    name: 'Events and Links',
     async open(reader) {
       await reader.page.keyboard.press('Escape');
-      for (const name of ['Events', 'Links', 'Logs and Raft numbers'])
-        await openPanel(reader, name);
+      for (const name of ['Events', 'Links']) await openPanel(reader, name);
     },
     shows: STAGE,
   },

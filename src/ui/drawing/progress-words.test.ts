@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { PeerProgress } from '../../projections/state/raft.ts';
 import { newWorld } from '../../projections/state/world.ts';
-import { progressCells, progressWords } from './progress-words.ts';
+import { progressCells } from './progress-words.ts';
 
 const line: PeerProgress = {
   peer: 102,
@@ -19,14 +19,11 @@ const line: PeerProgress = {
 
 describe('what a leader knows of a follower', () => {
   test.each([
-    [{}, /^Replicate.* 1 /],
-    [{ paused: true, inflight: 4 }, /^Replicate.* full/],
-    [{ state: 'probe', paused: true }, /^Probe, ./],
-    [{ state: 'snapshot', paused: true, pendingSnapshot: 40 }, /^Snapshot.* 40$/],
-  ] as const)('%j: its state, and the number that matters there', (change, full) => {
-    const known = { ...line, ...change };
-    const world = newWorld();
-    expect(progressWords(known)).toMatch(full);
-    expect(progressCells(world, known)[0]?.toLowerCase()).toContain(known.state);
+    [{}, ['Replicate', '11', '13']],
+    [{ paused: true, inflight: 4 }, ['Replicate, paused', '11', '13']],
+    [{ state: 'probe', paused: true }, ['Probe, paused', '11', '13']],
+    [{ state: 'snapshot', paused: true, pendingSnapshot: 40 }, ['Snapshot, to 40', '11', '13']],
+  ] as const)('%j: its state, and its match and next indexes', (change, cells) => {
+    expect(progressCells(newWorld(), { ...line, ...change }).slice(0, 3)).toEqual(cells);
   });
 });

@@ -5,13 +5,6 @@ import type { PeerProgress } from '../../projections/state/raft.ts';
 import type { World } from '../../projections/state/world.ts';
 import { capital, commas } from '../../projections/state/format.ts';
 
-/** Summarizes a follower's progress, such as `Replicate, 2 in flight`, `Probe, waiting` or `Snapshot to 40`. */
-export function progressWords({ state, paused, inflight, pendingSnapshot }: PeerProgress): string {
-  if (state === 'snapshot') return t('Snapshot to {index, number}', { index: pendingSnapshot });
-  if (state === 'probe') return paused ? t('Probe, waiting') : capital(state);
-  return paused ? t('Replicate, window full') : t('Replicate, {inflight} in flight', { inflight });
-}
-
 function stateCell({ state, paused, pendingSnapshot }: PeerProgress): string {
   if (state === 'snapshot') return t('Snapshot, to {index, number}', { index: pendingSnapshot });
   return paused ? t('{state}, paused', { state: capital(state) }) : capital(state);

@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { hasManyRegions, operation } from '../../topics/cluster/selectors.ts';
 import { regionOfKey } from '../../topics/transactions/key-lookup.ts';
@@ -12,9 +12,7 @@ import type { Claim, NarrationKind, Narration } from '../narrator/narration.ts';
 
 const LABELS = {
   election: () => t('See the election'),
-  logs: () => t('See the logs'),
   majority: () => t('See the majority'),
-  race: () => t('See the locks'),
   timestamps: () => t('See the timestamps'),
   merge: () => t('See who serves each key'),
   freshness: () => t('See how fresh it is'),
@@ -39,50 +37,13 @@ const FIGURE_SUBJECTS: readonly (readonly [Figure, readonly Subject[]])[] = [
       'elections',
     ],
   ],
-  [
-    'logs',
-    [
-      'calm',
-      'timestamp',
-      'sending',
-      'copying',
-      'returning',
-      'back',
-      'caught-up',
-      'moving',
-      'filled',
-      'replica-moves',
-    ],
-  ],
   ['majority', ['written', 'store-out', 'stopped']],
-  [
-    'race',
-    ['locking', 'locked', 'committed', 'finished', 'undone', 'abandoned', 'unknown', 'torn'],
-  ],
-  [
-    'race',
-    [
-      'held',
-      'racing',
-      'lock-wait',
-      'deadlock',
-      'starting-over',
-      'both-finished',
-      'lock-met',
-      'lock-settled',
-    ],
-  ],
   ['timestamps', ['reading', 'open', 'pd-out', 'pd-leader']],
   ['merge', ['splitting', 'split', 'splits', 'merges', 'merge-rolled-back']],
 ];
 
 export interface HeadlineLinks {
-  /** If `at` is set, the figure opens at that past time, because a discarded entry is no longer in any log. */
-  readonly figure: {
-    readonly name: Figure;
-    readonly label: string;
-    readonly at: Micros | null;
-  } | null;
+  readonly figure: { readonly name: Figure; readonly label: string } | null;
   /** The Region that the headline is about, if it names one. */
   readonly region: RegionId | null;
 }
@@ -93,15 +54,10 @@ export function headlineLinks(world: World, narration: Narration): HeadlineLinks
     if (claim.type === 'operator') return world.pd.operators[claim.id]?.plan.regionId ?? [];
     return 'region' in claim ? claim.region : [];
   });
-  const [discardedAt] = claims.flatMap((claim) =>
-    claim.type === 'event' && claim.event === 'discarded' ? claim.at : [],
-  );
   const name = figureOf(world, narration);
   const clientOp = operation(world, claims.find((claim) => claim.type === 'op')?.op ?? -1);
   return {
-    figure: name
-      ? { name, label: LABELS[name](), at: discardedAt === undefined ? null : discardedAt - 1 }
-      : null,
+    figure: name ? { name, label: LABELS[name]() } : null,
     region: region ?? clientOp?.region ?? null,
   };
 }
@@ -138,7 +94,6 @@ function regionsIn(world: World, claim: Claim): RegionId[] {
 function figureOf(world: World, { kind, claims }: Narration): Figure | undefined {
   const subjects: Subject[] = [kind];
   for (const claim of claims) {
-    if (claim.type === 'stranded' || claim.type === 'discarded') return 'logs';
     if (claim.type === 'event' && (kind === 'news' || kind === 'moving'))
       subjects.unshift(claim.event);
     const clientOp =

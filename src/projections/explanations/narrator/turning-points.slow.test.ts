@@ -12,7 +12,6 @@ import {
   type TimedNarration,
 } from '../../../testing/harness/drivers/listener.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
-import { headlineLinks } from '../actions/headline-links.ts';
 import { nextStep } from '../actions/next-step.ts';
 import { storyOf } from '../story/story.ts';
 import { narrate } from './narrate.ts';
@@ -58,7 +57,6 @@ async function runSession(seed: number, clicks: readonly string[]) {
     ending: narrationText(headlines.at(-1)),
     story: rows([]),
     beside: rows(narration().claims),
-    figure: headlineLinks(lab.world, narration()).figure?.name,
     check: (claims: readonly Claim[]) =>
       oracle.check({ ...narration(), claims }, lab.conductor.now),
   };
@@ -87,18 +85,12 @@ describe.each(
   });
 
   test('a write leads to a discarded entry and a retry', async () => {
-    const { readable, ending, story, figure } = await runSession(seed, [
-      ...first,
-      'try write',
-      NEXT,
-      NEXT,
-    ]);
+    const { readable, ending, story } = await runSession(seed, [...first, 'try write', NEXT, NEXT]);
     expect(readable).toMatch(
       /waits for a majority.*c1 tries again.*c1 wrote eve = 680\. \/ S\d still has the first try/,
     );
     expect(ending).toMatch(/^S\d discarded its write of \w+\..*c1 tried again/);
     expect(story).toContain('discarded');
-    expect(figure).toBe('logs');
   });
 
   test('a transfer leads to a reader that checks the primary lock', async () => {

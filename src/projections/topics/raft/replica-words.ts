@@ -18,7 +18,3 @@ const WORDS: Readonly<Record<DetailedStatus, () => string>> = {
 };
 
 export const roleLabel = (status: DetailedStatus): string => WORDS[status]();
-
-/** Like `roleLabel`, but abbreviated to fit a narrow card or row. */
-export const shortRoleLabel = (status: DetailedStatus): string =>
-  status === 'pre-candidate' ? t('pre-cand.') : roleLabel(status);

@@ -359,7 +359,7 @@ const FORMER_CONTROLS: Readonly<Record<string, string>> = {
   'The chips of faults': 'heal-all heal-network',
   'The client’s form': 'form-c1 form-c2 add-client move kill-at',
   'Data, as applied': 'view-map',
-  'The logs': 'panel-logs',
+  'The logs': 'figure-logs',
   'The matrix of links': 'panel-links change',
   'The lists of events, messages and PD': 'panel-events panel-messages panel-pd evict-slow-stores',
   'The status pill and the hidden heartbeats': 'panel-events',

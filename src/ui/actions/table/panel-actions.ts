@@ -11,7 +11,6 @@ import {
   toggleEventColumns,
   toggleSide,
   toggleSideHidden,
-  type DrawerPart,
   type Panels,
   type SideJob,
 } from '../../state/selection/panels.ts';
@@ -28,15 +27,6 @@ export function panelActions(panels: Panels): Action[] {
     isOn: panels.side === panel && !panels.isSideHidden,
     run: () => showSide(panel),
     ...more,
-  });
-  const drawer = (part: DrawerPart, label: string, icon: IconName): Action => ({
-    id: `panel-${part}`,
-    label,
-    icon,
-    place: 'panels',
-    section: 'drawer',
-    isOn: panels.drawer.includes(part),
-    run: () => toggleDrawer(part),
   });
   const hideSide: Action = {
     id: 'hide-side',
@@ -77,8 +67,15 @@ export function panelActions(panels: Panels): Action[] {
       section: 'side',
       run: ({ source }) => select({ type: 'node', node: pdLeader(source.world) ?? 'pd1' }),
     },
-    drawer('logs', t('Logs and Raft numbers'), 'versions'),
-    drawer('links', t('Links'), 'link'),
+    {
+      id: 'panel-links',
+      label: t('Links'),
+      icon: 'link',
+      place: 'panels',
+      section: 'drawer',
+      isOn: panels.isDrawerOpen,
+      run: toggleDrawer,
+    },
     {
       id: 'close-panels',
       label: t('Close all panels'),

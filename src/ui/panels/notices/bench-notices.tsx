@@ -18,7 +18,7 @@ export function BenchNotices(): ReactNode {
   const { narrow } = useScreenKind();
   const view = useView();
   const fillsHeight = view === 'ring' || view === 'weave' || familyOf(view) === 'figure';
-  const hasDrawer = usePanels(({ drawer }) => drawer.length > 0);
+  const hasDrawer = usePanels(({ isDrawerOpen }) => isDrawerOpen);
   // A picture that fills its height would be laid out again for each notice, so a row is kept free if there is room.
   const keepsRow = fillsHeight && !narrow && !hasDrawer;
   return <PictureNotices first={useToolNotice()} room={keepsRow ? 'slim' : undefined} />;

@@ -7,10 +7,11 @@ import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Selection } from '../../state/selection/viewer-store.ts';
 import { clientFacts, operationFacts } from './client-facts.ts';
+import { entryFacts } from './entry-facts.ts';
 import type { SelectionFacts } from './facts.ts';
 import { linkFacts, messageFacts } from './network-facts.ts';
 import { pdFacts } from './pd-facts.ts';
-import { entryFacts, keyFacts, regionFacts } from './region-facts.ts';
+import { keyFacts, regionFacts } from './region-facts.ts';
 import { plainStoreFacts, storeFacts } from './store-facts.ts';
 import { nameWord } from '../../../projections/topics/transactions/txn-words.ts';
 

@@ -37,7 +37,7 @@ const vote = ring.flights.find(({ kind }) => kind === 'vote-answer')?.id ?? '';
 test.each<[Selection, string[]]>([
   [{ type: 'node', node: 's2' }, ['Store 2', 'election timeout | 1.1 s', 'tick | 100 ms']],
   [{ type: 'node', node: 's1' }, ['down since 12.528']],
-  [{ type: 'entry', index: 12 }, ['put a = 3', 'S2 | 6 | on disk']],
+  [{ type: 'entry', index: 12 }, ['put a = 3', 'term | 6', 'S2 | candidate | on disk']],
   [
     { type: 'message', id: vote },
     ['Link | S3 to S2', 'msg_type | MsgRequestVoteResponse', 'region_epoch.conf_ver | 1'],

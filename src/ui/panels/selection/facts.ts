@@ -40,6 +40,8 @@ export interface FactTable {
 export interface SelectionFacts {
   readonly title: string;
   readonly state: string;
+  /** The main conclusion, which the panel emphasizes. */
+  readonly answer?: string;
   readonly remark?: string | null;
   readonly parts: readonly (FieldList | FactTable)[];
   /** The ids of related general actions, such as the figures that explain the entity. */

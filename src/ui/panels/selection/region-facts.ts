@@ -1,9 +1,7 @@
-// Builds the side panel's details for a selected Region, key or log entry.
+// Builds the side panel's details for a selected Region or key.
 
 import { t } from '../../../language/translate.ts';
-import { entryLabel } from '../../../projections/pictures/cluster/entry-label.ts';
 import { capital, commas, shown } from '../../../projections/state/format.ts';
-import { entryAt } from '../../../projections/state/log-window.ts';
 import { operatorOn } from '../../../projections/state/pd.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { valueIn } from '../../../projections/topics/clients/other-key-space.ts';
@@ -11,19 +9,20 @@ import { commitOf, leaderOf, replicasOf } from '../../../projections/topics/clus
 import { mapped, mapRegions, regionAt } from '../../../projections/topics/cluster/region-map.ts';
 import { settingDescription } from '../../../projections/topics/cluster/setting-words.ts';
 import { progressWords } from '../../../projections/topics/pd/operator-words.ts';
-import { contentWords, entryStateWords } from '../../../projections/topics/raft/entry-words.ts';
-import { newestEntry } from '../../../projections/topics/raft/entry-state.ts';
+import { lastIndexOf } from '../../../projections/topics/raft/entry-state.ts';
 import { detailedStatusOf } from '../../../projections/topics/raft/replica-status.ts';
 import { roleLabel } from '../../../projections/topics/raft/replica-words.ts';
 import { statusPhrase } from '../../../projections/topics/status/status-words.ts';
 import { versionsOfKey } from '../../../projections/topics/transactions/key-lookup.ts';
 import { storeNode, type RegionId } from '../../../tikv/ids.ts';
+import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { entityName } from '../../actions/table/entity-name.ts';
 import type { KeyEntity } from '../../state/selection/viewer-store.ts';
 import {
   field,
   tikvDefaultOf,
+  toEntry,
   toNode,
   toRegion,
   toTransaction,
@@ -50,6 +49,8 @@ export function regionFacts(world: World, id: RegionId): SelectionFacts | null {
     field('commit', commas(commitOf(world, id))),
     field('applied', commas(applied)),
   ];
+  const last = Math.max(...replicasOf(world, id).map((replica) => lastIndexOf(world, replica)));
+  if (last > RAFT_INIT_LOG_INDEX) fields.push(field('last_index', toEntry(id, last)));
   const rows = region.peers.map((peer): FactCell[] => {
     const store = storeNode(peer.storeId);
     const replica = world.replicas[store]?.[id];
@@ -64,7 +65,7 @@ export function regionFacts(world: World, id: RegionId): SelectionFacts | null {
       { heads: [t('Store'), t('role'), t('term'), t('peer')], rows },
       { title: t('As last reported to PD'), fields: reportedFields(world, id) },
     ],
-    links: ['panel-logs', ...FIGURES.map((name) => `figure-${name}`)],
+    links: FIGURES.map((name) => `figure-${name}`),
   };
 }
 
@@ -115,21 +116,5 @@ export function keyFacts(world: World, entity: KeyEntity): SelectionFacts | null
     // Do not call the key absent if its value is missing, because the page keeps only some of a large Region's values.
     state: value === null ? '' : `${shown(key)} = ${shown(value)}`,
     parts: [{ fields }],
-  };
-}
-
-export function entryFacts(world: World, region: RegionId, index: number): SelectionFacts | null {
-  const entry = newestEntry(world, region, index);
-  if (entry === null) return null;
-  const { content } = entry;
-  const rows = replicasOf(world, region).map((replica): FactCell[] => [
-    toNode(replica.store),
-    String(entryAt(replica.log, index)?.term ?? '–'),
-    entryStateWords(world, replica, index),
-  ]);
-  return {
-    title: t('Entry {index, number}', { index }),
-    state: content.type === 'admin' ? entryLabel(content) : contentWords(world, content),
-    parts: [{ heads: [t('Store'), t('term'), t('state')], rows }],
   };
 }

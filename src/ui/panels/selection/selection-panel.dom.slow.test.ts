@@ -16,9 +16,13 @@ test('the panel shows the selection’s details, and clicking a name in them sel
   expect(facts()).toEqual(['get ann 1 (S1, read index)', 'put ann 1 written', 'Region 1 S1']);
   await follow('put ann 1', 'Client c1', 'Store S1', 'started 2.031 s', 'attempts 1');
   await follow('S1', 'term 6', 'heartbeat 200 ms TiKV: 2 s', 'S2 Replicate 7 8 0/4 yes');
-  await follow('Entry 7', 'S2 6 applied', 'S3 – missing');
+  await follow('Entry 7', 'term 6', 'S2 follower applied', 'S3 follower missing');
+  expect(page.texts('.selection .job-answer')).toEqual(['Entry 7 is committed.']);
+  expect(page.texts('.quorum-row > *')).toEqual(['S1 7', 'S2 7', 'S3 6']);
+  expect(page.texts('.quorum [data-decides]')).toEqual(['S2 7']);
+  await follow('Entry 6', 'S3 follower applied', 'next entry Entry 7');
   await follow('S3', 'Region 1 all keys follower', 'last_index Entry 6');
-  await follow('Region 1', 'end_key +∞', 'commit 7', 'leader S1');
+  await follow('Region 1', 'end_key +∞', 'commit 7', 'last_index Entry 7', 'leader S1');
 
   expect(facts().join()).not.toContain('membership change');
   await page.click('Explain these fields');

@@ -10,8 +10,6 @@ import { useModel } from '../../state/cluster/live.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { entityOf, useFormRequest } from '../../state/selection/entities.ts';
 import { select, type Selection } from '../../state/selection/viewer-store.ts';
-import { quorumModel } from '../../views/logs/quorum-model.ts';
-import { QuorumRow } from '../../views/logs/quorum-row.tsx';
 import { EntityButtons } from '../action-bar/entity-buttons.tsx';
 import { ClientForm } from '../client-form/client-form.tsx';
 import { PanelHead } from '../job-frame/panel-frame.tsx';
@@ -22,6 +20,8 @@ import { KillPoints } from './kill-points.tsx';
 import { FactParts } from './fact-parts.tsx';
 import { factsOf } from './facts-of.ts';
 import type { SelectionFacts } from './facts.ts';
+import { quorumModel } from './quorum-model.ts';
+import { QuorumRow } from './quorum-row.tsx';
 import { RelatedLinks } from './related-links.tsx';
 import { soleRole } from './store-facts.ts';
 import { TransactionFacts } from './transaction-details.tsx';
@@ -35,7 +35,7 @@ interface Props {
 
 export function SelectionPanel({ selection, isPlain = false }: Props): ReactNode {
   const panel = useRef<HTMLElement>(null);
-  const { title, state, remark, parts, links } = useFacts(selection, isPlain);
+  const { title, state, answer, remark, parts, links } = useFacts(selection, isPlain);
   usePanelFocus(panel, selection);
   return (
     <section
@@ -48,11 +48,12 @@ export function SelectionPanel({ selection, isPlain = false }: Props): ReactNode
       <WholeLines key={JSON.stringify(selection)} className="job-body">
         {state !== '' && <p className="job-note">{state}</p>}
         <Actions selection={selection} isPlain={isPlain} />
+        {answer && <p className="job-answer">{answer}</p>}
         {remark && <p className="job-note">{remark}</p>}
         {links && !isPlain && <RelatedLinks ids={links} />}
         {selection.type === 'transaction' && <TransactionFacts startTs={selection.startTs} />}
-        {selection.type === 'entry' && <Quorum index={selection.index} />}
         <FactParts parts={parts} />
+        {selection.type === 'entry' && <Quorum />}
       </WholeLines>
     </section>
   );
@@ -122,14 +123,9 @@ function WhyThisRole({ node }: { readonly node: NodeId }): ReactNode {
   return <WhyButton selection={{ type: 'node', node }} label={label} />;
 }
 
-function Quorum({ index }: { readonly index: number }): ReactNode {
-  const model = useModel((world, _now, region) => quorumModel(world, region, index), [index]);
+function Quorum(): ReactNode {
+  const model = useModel((world, _now, region) => quorumModel(world, region), []);
   if (model === null)
     return <p className="job-note">{t('There is no leader, so nothing can be committed now.')}</p>;
-  return (
-    <>
-      <p className="job-answer">{model.head}</p>
-      <QuorumRow model={model} />
-    </>
-  );
+  return <QuorumRow model={model} />;
 }

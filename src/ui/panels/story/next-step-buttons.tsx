@@ -1,6 +1,6 @@
 // Renders the buttons under the narrator's headline: “Why?”, a link to a diagram, and one suggested next action.
 
-import { useRef, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
 import { replicasOf } from '../../../projections/topics/cluster/selectors.ts';
@@ -77,15 +77,10 @@ function Links({ isFigure }: Props): ReactNode {
     [broken, narratorVersion, viewWords, pinned],
   );
   const isTransactionsTab = useView() === 'steps';
-  const hasJumpedBack = useRef(false);
-  // One button both opens and closes the diagram (`figure`), so that it keeps the focus. If opening it jumped to a
-  // past time (`figure.at`), closing it returns to the present.
+  // One button both opens and closes the diagram (`figure`), so that it keeps the focus.
   const toggle = (): void => {
-    if (hasJumpedBack.current && isFigure) live.source.lookBack.backToNow();
-    hasJumpedBack.current = !isFigure && figure !== null && figure.at !== null;
     if (isFigure || figure === null) return closeDiagram(live);
     setViewer({ view: figure.name, ...(region !== null && { region }) });
-    if (figure.at !== null) live.source.lookBack.to(figure.at);
   };
   return (
     <p className="headline-links">

@@ -20,6 +20,25 @@ test('the story undoes its newest action, and a row leads to its moment and its 
   expect(page.window.location.search).toContain('why=op-1');
 });
 
+test.each([
+  ['Logs', 'logs'],
+  ['Race', 'race'],
+])(
+  'typing %s in the palette opens its figure, and the headline leads back to the cluster',
+  async (label, view) => {
+    const page = await openPage('?seed=1&storage=memory');
+    await page.run('wait 1s', 'begin', 'put ann 1', 'put bob 2', 'commit', 'wait 1s');
+    expect(page.texts('.headline-links button').join()).not.toMatch(/See the lo/);
+
+    await page.press('/');
+    await page.fill(page.css('[role=dialog] [role=combobox]'), label);
+    await page.press('{Enter}');
+    expect(page.window.location.search).toContain(`bench=${view}`);
+    await page.click('Back to the cluster', { within: page.css('.headline-links') });
+    expect(page.window.location.search).not.toContain(view);
+  },
+);
+
 test('the headline leads to its figure and back, and to the next step', async () => {
   const page = await openPage('?seed=1&storage=memory');
   await page.run('wait 1s', 'kill s1', 'put ann 1', 'wait 3s');

@@ -3,7 +3,8 @@
 import { memo, useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Patterns } from '../../drawing/patterns.tsx';
-import { usePanels } from '../../state/selection/panels.ts';
+import { useRoute } from '../../navigation/navigate.ts';
+import { isOnBench } from '../../navigation/route.ts';
 import { defaultSpan } from '../../state/selection/timeline-window.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useLiveModel } from '../../state/cluster/live.ts';
@@ -65,7 +66,8 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
   );
   const rows = timelineRowsOf(height);
   const isAllRegions = useCoversAllRegions();
-  const showsTerms = usePanels(({ drawer }) => drawer.includes('logs'));
+  // Lessons leave out the terms, because their readers may not know that word yet.
+  const showsTerms = useRoute(isOnBench);
   const model = useLiveModel(
     (world, _now, region) =>
       timelineModel(world, layout, { region: isAllRegions ? null : region, showsTerms }),

@@ -1,6 +1,7 @@
 // Tests the workbench's layout and controls: its action buttons, panels, drawer, top bar and phone version.
 // @ci
 import { expect, test } from 'vitest';
+import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, PHONE, reload } from '../../../testing/dom/open-page.ts';
 
 test('the buttons under the picture act once for a double click, except Write a key', async () => {
@@ -72,34 +73,41 @@ test('a phone has the story behind the headline, and the menus behind one button
   expect(await page.newCommands()).toEqual(['join c2']);
 });
 
-test('the drawer filters its logs by store, and closes one part at a time', async () => {
-  const page = await openPage('?seed=1&storage=memory');
-  await page.run('wait 1s');
-  await page.press('1');
-  await page.click('Links');
-  await page.click('Region 1', { within: page.css('.selection') });
-  await page.click('Logs and Raft numbers');
+test.each([
+  [['logs'], ['Legend']],
+  [
+    ['logs', 'links'],
+    ['Legend', 'Links'],
+  ],
+])(
+  'a layout that an earlier release stored with the drawer parts %j opens',
+  async (drawer, shown) => {
+    const layout = { side: 'legend', drawer, drawerHeight: 300 };
+    let page = await openPage('?seed=1&storage=memory', {
+      localStorage: {
+        'loom.tools': '{"all":true}',
+        'loom.panels': JSON.stringify({ ring: layout, weave: layout }),
+      },
+    });
+    const open = () => page.texts('.job-title, .drawer-head h2');
+    expect(open()).toEqual(shown);
 
-  await page.click('Filter');
-  for (const [store, left] of [
-    ['S2', 'S1,S3'],
-    ['S1', 'S3'],
-    ['S3', 'S3'],
-    ['S2', 'S2,S3'],
-  ] as const) {
-    await page.click(store, { role: 'menuitemcheckbox' });
-    expect(
-      page
-        .texts('.logs .store-card')
-        .map((card) => card.slice(0, 2))
-        .join(),
-    ).toBe(left);
-  }
-  await page.press('{Escape}');
-  expect(page.has('2 of 3')).toBe(true);
+    await page.fromPalette('Links');
+    page = await reload(page);
+    expect(open().includes('Links')).toBe(!shown.includes('Links'));
+  },
+);
 
-  await page.click('Close the logs');
-  expect(page.texts('.drawer-head h2')).toEqual(['Links']);
+test('the timeline names each leader’s term on the workbench, but not in a lesson', async () => {
+  const described = (page: DomPage) => page.css('.timeline-drawing').getAttribute('aria-label');
+  const bench = await openPage('?bench&seed=1&storage=memory');
+  await bench.run('wait 2s');
+  expect(described(bench)).toContain('leader S1, term 6');
+  await bench.close();
+
+  const lesson = await openPage('?storage=memory&scene=write-done');
+  await lesson.click('Timeline');
+  expect(described(lesson)).toMatch(/leader S\d(?!, term)/);
 });
 
 test('the top bar opens Help, which Back closes, and a presentation', async () => {

@@ -1,13 +1,14 @@
-// The resizable drawer below the workbench's picture.
+// The resizable drawer below the workbench's picture, which shows the links between the nodes.
 
 import { useRef, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
+import { CloseButton } from '../../components/close-button.tsx';
 import { useDrag } from '../../components/use-drag.ts';
 import { typeScale, useScreenKind } from '../../components/use-size.ts';
 import { useGesture } from '../../panels/action-bar/use-picture-gestures.ts';
-import { LinksPart, LogsPart } from '../../panels/drawer-parts.tsx';
+import { LinkSquares } from '../../panels/links/link-squares.tsx';
 import { usePalette } from '../../state/selection/palette-store.ts';
-import { useCoveringSelection, usePanels } from '../../state/selection/panels.ts';
+import { toggleDrawer, useCoveringSelection, usePanels } from '../../state/selection/panels.ts';
 import { Loading } from '../../components/loading.tsx';
 
 const DEFAULT_HEIGHT = 280;
@@ -20,7 +21,7 @@ const HEIGHT_CHANGES: Readonly<Record<string, number>> = {
 
 export function Drawer() {
   const { phone } = useScreenKind();
-  const parts = usePanels(({ drawer }) => drawer);
+  const isOpen = usePanels(({ isDrawerOpen }) => isDrawerOpen);
   const height = usePanels(({ drawerHeight }) => drawerHeight ?? DEFAULT_HEIGHT);
   const isCovered = useCoveringSelection() !== null;
   const isTapping = useGesture((gesture) => gesture.isTapping);
@@ -32,9 +33,8 @@ export function Drawer() {
   const resize = (pixels: number): void =>
     usePanels.setState({ drawerHeight: Math.max(MIN_HEIGHT, Math.round(pixels / typeScale())) });
   const drag = useDrag({ onMove: ({ clientY }) => resize(box().bottom - clientY) });
-  // On a phone, hide the drawer while the sheet or palette is open, and otherwise show only its newest section.
-  if (parts.length === 0 || (phone && (isSheetOpen || isPaletteOpen))) return null;
-  const shown = phone ? parts.slice(-1) : parts;
+  // On a phone, hide the drawer while the sheet or palette is open.
+  if (!isOpen || (phone && (isSheetOpen || isPaletteOpen))) return null;
   const onKeyDown = (event: KeyboardEvent): void => {
     const change = HEIGHT_CHANGES[event.key];
     if (change === undefined) return;
@@ -55,16 +55,16 @@ export function Drawer() {
         onKeyDown={onKeyDown}
         onDoubleClick={() => usePanels.setState({ drawerHeight: null })}
       />
-      {shown.includes('logs') && (
-        <Loading>
-          <LogsPart />
-        </Loading>
-      )}
-      {shown.includes('links') && (
-        <Loading>
-          <LinksPart />
-        </Loading>
-      )}
+      <Loading>
+        <section className="drawer-body" aria-label={t('Links')}>
+          <header className="drawer-head">
+            <h2>{t('Links')}</h2>
+            <p className="ellipsis">{t('messages per second')}</p>
+            <CloseButton closes={t('Close the links')} onClose={toggleDrawer} />
+          </header>
+          <LinkSquares />
+        </section>
+      </Loading>
     </div>
   );
 }

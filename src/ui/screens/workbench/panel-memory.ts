@@ -8,7 +8,6 @@ import { tracedIn } from '../../navigation/route.ts';
 import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 import {
   DEFAULT_PANELS,
-  DRAWER_PARTS,
   usePanels,
   type Panels,
   type SideJob,
@@ -17,32 +16,33 @@ import { select, useViewer } from '../../state/selection/viewer-store.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { useView } from '../../state/view/use-view.ts';
 import { isRecord } from '../../../base/plain.ts';
+import { withoutDrawerParts } from './earlier-panels.ts';
 
 /** The side panels that are saved. The others are temporary, and stay open when the view changes. */
 const SAVED_PANELS: readonly SideJob[] = ['now', 'events', 'legend'];
 
-type SavedPanels = Pick<Panels, 'side' | 'drawer' | 'drawerHeight'>;
+type SavedPanels = Pick<Panels, 'side' | 'isDrawerOpen' | 'drawerHeight'>;
 
 function storedFor(view: string): Readonly<Record<string, unknown>> {
   const stored = readLocal('localStorage', 'panels')?.[view];
-  return isRecord(stored) ? stored : {};
+  return isRecord(stored) ? withoutDrawerParts(stored) : {};
 }
 
 export function savedPanels(view: string): SavedPanels {
-  const { side, drawer, drawerHeight } = storedFor(view);
+  const { side, isDrawerOpen, drawerHeight } = storedFor(view);
   return {
     side: SAVED_PANELS.find((job) => job === side) ?? 'now',
-    drawer: DRAWER_PARTS.filter((part) => Array.isArray(drawer) && drawer.includes(part)),
+    isDrawerOpen: isDrawerOpen === true,
     drawerHeight: typeof drawerHeight === 'number' && drawerHeight > 0 ? drawerHeight : null,
   };
 }
 
-export function savePanels(view: string, { side, drawer, drawerHeight }: SavedPanels): void {
+export function savePanels(view: string, { side, isDrawerOpen, drawerHeight }: SavedPanels): void {
   writeLocal('localStorage', 'panels', {
     ...readLocal('localStorage', 'panels'),
     [view]: {
       side: SAVED_PANELS.includes(side) ? side : savedPanels(view).side,
-      drawer,
+      isDrawerOpen,
       drawerHeight,
     },
   });
@@ -61,7 +61,7 @@ export function usePanelMemory(): void {
     const { side } = open;
     // The first Region split switches the view automatically, which must not close a panel that the user is reading.
     const isAutomatic = last !== null && !last.isChosen && !isChosen;
-    if (last?.view === view || (isAutomatic && (side !== 'now' || open.drawer.length > 0)))
+    if (last?.view === view || (isAutomatic && (side !== 'now' || open.isDrawerOpen)))
       savePanels(view, open);
     else {
       // A panel that was explicitly requested, such as the “Why?” panel in a URL, takes precedence over the saved one.

@@ -3,8 +3,6 @@
 
 import { isUserIssuable } from '../../../sim/command.ts';
 import type { NodeState } from '../../../projections/state/cluster.ts';
-import { leaderOf, replicasOf } from '../../../projections/topics/cluster/selectors.ts';
-import type { Replica } from '../../../projections/state/raft.ts';
 import { linkKey, type StableWorld, type World } from '../../../projections/state/world.ts';
 import { nodeRank, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 
@@ -22,14 +20,6 @@ export function regionShown(world: World, chosen: RegionId | null): RegionId {
 
 export const nodeStatusOf = (world: StableWorld, node: NodeId): NodeState['status'] =>
   world.nodes[node]?.status ?? 'down';
-
-/** The current leader or, failing that, the highest-term replica that still has a leader's progress data. */
-export function lastLeaderOf(world: World, region: RegionId): Replica | null {
-  const alive = leaderOf(world, region);
-  if (alive !== null) return alive;
-  const led = replicasOf(world, region).filter((replica) => replica.progress.length > 0);
-  return led.toSorted((a, b) => b.term - a.term)[0] ?? null;
-}
 
 export const isCut = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
   world.links[linkKey(from, to)]?.cut ?? false;

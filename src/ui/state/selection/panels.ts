@@ -1,13 +1,10 @@
-// Tracks which panels the workbench shows around the picture: the side panel's content, and the drawer's sections.
+// Tracks which panels the workbench shows around the picture: the side panel's content, and the drawer.
 
 import { create } from 'zustand';
 import { isPhoneNow } from '../../components/use-size.ts';
 import { select, useViewer, type Selection, type ViewerState } from './viewer-store.ts';
 
 export type SideJob = 'now' | 'events' | 'messages' | 'legend' | 'rules' | 'why';
-
-export const DRAWER_PARTS = ['logs', 'links'] as const;
-export type DrawerPart = (typeof DRAWER_PARTS)[number];
 
 export interface Panels {
   /** What the side panel shows. `now` is its default page, which describes the current moment. */
@@ -18,8 +15,8 @@ export interface Panels {
   readonly hasColumns: boolean;
   /** On a phone, the side panel is a bottom sheet that shows only its headline while closed. */
   readonly isSheetOpen: boolean;
-  /** The drawer's open sections, in the order they were opened. */
-  readonly drawer: readonly DrawerPart[];
+  /** Whether the drawer below the picture shows the links between the nodes. */
+  readonly isDrawerOpen: boolean;
   /** In pixels at the default font size. Null until the user drags the drawer's edge. */
   readonly drawerHeight: number | null;
 }
@@ -29,7 +26,7 @@ export const DEFAULT_PANELS: Panels = {
   isSideHidden: false,
   hasColumns: false,
   isSheetOpen: false,
-  drawer: [],
+  isDrawerOpen: false,
   drawerHeight: null,
 };
 
@@ -94,14 +91,12 @@ export function closeSheet(): void {
   usePanels.setState({ isSheetOpen: false });
 }
 
-export function toggleDrawer(part: DrawerPart): void {
-  usePanels.setState(({ drawer }) => ({
-    drawer: drawer.includes(part) ? drawer.filter((each) => each !== part) : [...drawer, part],
-  }));
+export function toggleDrawer(): void {
+  usePanels.setState(({ isDrawerOpen }) => ({ isDrawerOpen: !isDrawerOpen }));
   closeSheet();
 }
 
 export function closeAllPanels(): void {
-  usePanels.setState({ side: 'now', isSheetOpen: false, drawer: [] });
+  usePanels.setState({ side: 'now', isSheetOpen: false, isDrawerOpen: false });
   uncover();
 }

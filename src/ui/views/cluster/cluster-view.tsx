@@ -4,7 +4,6 @@ import { useMemo, type ReactNode } from 'react';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import { useInScene, tryShown, useScene } from '../../state/lesson/scene-store.ts';
-import { usePanels } from '../../state/selection/panels.ts';
 import { usePinned, useManyRegions } from '../../state/view/use-view.ts';
 import { useRegionShown } from '../../state/view/regions-shown.ts';
 import { BankFooter } from './bank-footer.tsx';
@@ -34,7 +33,6 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   const hasMany = useManyRegions();
   const lesson = useLessonOptions();
   const topicOptions = useTopicOptions();
-  const hasNumbers = usePanels(({ drawer }) => drawer.includes('logs'));
   // With only one Region, omit the title on a phone to save space. Also omit it in the first lessons, which have not
   // introduced the word “Region” yet.
   const hasTitle = hasMany || (!phone && lesson.cast !== 'clients');
@@ -48,7 +46,7 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
     showsAllRegions && !isBank && !topicOptions.topic?.heading && !phone && !isNarrow(width);
   const options: PictureOptions = {
     region: showsAllRegions ? null : region,
-    detail: hasNumbers ? 'numbers' : 'usual',
+    detail: 'usual',
     keys,
     hasCorner,
     canSteer: true,

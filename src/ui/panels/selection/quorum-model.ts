@@ -14,7 +14,7 @@ import type { RegionId } from '../../../tikv/ids.ts';
 export type QuorumModel = NonNullable<ReturnType<typeof quorumModel>>;
 
 /** Returns null if there is no leader, since only the leader counts replicas. */
-export function quorumModel(world: World, region: RegionId, entry: number) {
+export function quorumModel(world: World, region: RegionId) {
   const leader = leaderOf(world, region);
   if (leader === null) return null;
   const sets = majoritiesOf(leader.members).map((majority) => voterSetOf(world, leader, majority));
@@ -24,10 +24,6 @@ export function quorumModel(world: World, region: RegionId, entry: number) {
     sets,
     /** In a joint configuration, describes the index that both majorities have reached. */
     both: sets.length > 1 ? bothWords(leader, jointIndex) : null,
-    head:
-      entry <= leader.commit
-        ? t('Entry {entry, number} is committed.', { entry })
-        : t('Entry {entry, number} is not committed.', { entry }),
   };
 }
 

@@ -1,4 +1,4 @@
-// Tests how the Logs panel explains whether an entry is committed, from the voters' match indexes.
+// Tests how an entry's details explain the commit index, from the voters' match indexes.
 
 import { describe, expect, test } from 'vitest';
 import { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
@@ -8,7 +8,7 @@ import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 describe('the commit rule', () => {
   test('is not shown without a leader', () => {
-    expect(quorumModel(worldOf(ringFixture()), 1, 6)).toBeNull();
+    expect(quorumModel(worldOf(ringFixture()), 1)).toBeNull();
   });
 
   test('the second highest of three decides', () => {
@@ -17,14 +17,13 @@ describe('the commit rule', () => {
     fixture.raft('s1', { type: 'raft/became-leader', term: 6, lastIndex: 5 });
     fixture.append('s1', [6, 6, 'no-op']);
     fixture.raft('s1', { type: 'raft/persisted', index: 6, term: 6 });
-    const model = quorumModel(worldOf(fixture), 1, 6);
+    const model = quorumModel(worldOf(fixture), 1);
     expect(model?.sets[0]?.boxes.map((box) => [box.name, box.index, box.decides])).toEqual([
       ['S1', 6, false],
       ['S2', expect.any(Number), true],
       ['S3', expect.any(Number), false],
     ]);
     expect(model?.sets[0]?.rule).toBe('The leader has not heard from a majority (2 of 3) yet.');
-    expect(model?.head).toBe('Entry 6 is not committed.');
   });
 
   test('entries of an older term are not counted', () => {
@@ -37,7 +36,7 @@ describe('the commit rule', () => {
     const progress = { type: 'raft/progress-changed', nextIdx: 7, state: 'Replicate' } as const;
     const quiet = { paused: false, inflight: 0, pendingSnapshot: 0, recentActive: true };
     fixture.raft('s1', { ...progress, ...quiet, peer: 102, matched: 6 });
-    const model = quorumModel(worldOf(fixture), 1, 6);
+    const model = quorumModel(worldOf(fixture), 1);
     expect(model?.sets[0]?.rule).toBe(
       'A majority (2 of 3) has entry 6. That entry is from term 5, so the commit index stays at 5.',
     );
@@ -63,7 +62,7 @@ describe('the commit rule', () => {
     const quiet = { paused: false, inflight: 0, pendingSnapshot: 0, recentActive: true };
     fixture.raft('s1', { ...progress, ...quiet, peer: 102, matched: 6 });
     fixture.raft('s1', { ...progress, ...quiet, peer: 103, matched: 5 });
-    const model = quorumModel(worldOf(fixture), 1, 6);
+    const model = quorumModel(worldOf(fixture), 1);
     expect(model?.sets.map(({ side, rule }) => [side, rule])).toEqual([
       ['old', 'A majority (2 of 2) has entry 5.'],
       ['new', 'A majority (2 of 2) has entry 6.'],
