@@ -4,9 +4,9 @@
 // @ci
 import { expect, test } from 'vitest';
 import { orderedMap, intervalNotation } from '../../projections/topics/pd/ordered-map.ts';
-import { openRowsOf } from '../../projections/pictures/cluster/cards.ts';
+import { cardsOf } from '../../projections/pictures/cluster/cards.ts';
 import { clientCard } from '../../projections/pictures/cluster/client-card.ts';
-import { endsOf, replicaTableOf } from '../../projections/pictures/cluster/rows.ts';
+import { endsOf, replicaTableOf } from '../../projections/pictures/cluster/ranges.ts';
 import { storyOf } from '../../projections/explanations/story/story.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
@@ -31,9 +31,7 @@ test('nothing changes in the picture during a conversion, or while a store catch
   const world = newWorld();
   const seen = new Set<string>();
   const options = {
-    open: [''],
-    tiles: 9,
-    cells: 0,
+    capacityOf: () => ({ tiles: 9, cells: 0 }),
     chosen: [],
     inUse: [],
     detail: 'plain',
@@ -42,13 +40,13 @@ test('nothing changes in the picture during a conversion, or while a store catch
     for (const record of records) {
       foldRecord(world, record);
       if (world.at < 8_000_000 || world.samples.converted.length === 1) continue;
-      for (const { parts } of openRowsOf(world, world.at, options).cards)
+      for (const { parts } of cardsOf(world, world.at, options).cards)
         seen.add(
           parts
             .flatMap(({ tiles }) => tiles.map((it) => `${it.key}=${it.value} ${it.state}`))
             .join(),
         );
-      seen.add(`${replicaTableOf(world).rows.length} row, ${keysOf(world).length} keys`);
+      seen.add(`${replicaTableOf(world).ranges.length} row, ${keysOf(world).length} keys`);
       seen.add(clientCard(world, 'c1', world.at).doing);
     }
   });

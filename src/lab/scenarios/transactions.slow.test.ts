@@ -310,7 +310,7 @@ async function transfer(lab: ClusterLab, rng: Rng, client: string): Promise<void
 }
 
 /** A store's rows for each key, regardless of how and when they arrived. */
-const rowsOn = (lab: ClusterLab, store: string) =>
+const cardsOn = (lab: ClusterLab, store: string) =>
   (lab.world.transactions.versions[store] ?? [])
     .map(({ changedAt: _at, ...rows }) => rows)
     .toSorted((a, b) => (a.key < b.key ? -1 : 1));
@@ -327,7 +327,7 @@ describe('the bank', () => {
       expect(moved.length).toBeGreaterThan(5);
       expect(new Set(sums)).toEqual(new Set([INITIAL_BALANCE * ACCOUNTS.length]));
       await lab.until('quiet()', { within: '60s' });
-      const [first, ...others] = ['s1', 's2', 's3'].map((store) => rowsOn(lab, store));
+      const [first, ...others] = ['s1', 's2', 's3'].map((store) => cardsOn(lab, store));
       expect(first?.length).toBeGreaterThan(3);
       for (const rows of others) expect(rows).toEqual(first);
       for (const handling of ['plain', 'clone', 'freeze'] as const) {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { MEANINGS } from '../dialects/meanings.ts';
 import { storyOf } from '../../projections/explanations/story/story.ts';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
-import { openRowsOf } from '../../projections/pictures/cluster/cards.ts';
+import { cardsOf } from '../../projections/pictures/cluster/cards.ts';
 import { packRecords, unpackRecords } from '../../sim/packed-records.ts';
 import { labOf, labOfRecording, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import {
@@ -145,15 +145,13 @@ test('a split interrupted by a reload is reported as lost, and its boundary is n
   await runAll(lab, ['try split', 'wait 45ms']);
   const { world } = lab;
   const options = {
-    open: [''],
-    tiles: 4,
-    cells: 3,
+    capacityOf: () => ({ tiles: 4, cells: 3 }),
     chosen: [],
     inUse: [],
     detail: 'plain',
   } as const;
   const hasLine = () =>
-    JSON.stringify(openRowsOf(world, world.at, options)).includes('"isAfterSplit":true');
+    JSON.stringify(cardsOf(world, world.at, options)).includes('"isAfterSplit":true');
   expect(hasLine()).toBe(true);
   await lab.conductor.give({ type: 'power-cut', kept: [] });
   await runAll(lab, ['wait 5s']);

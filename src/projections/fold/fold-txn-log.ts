@@ -94,7 +94,7 @@ function logRegion(world: World, node: NodeId, type: 'elected' | 'split', id: Re
   if (region !== undefined && isRunning) log(world, node, { type, region });
 }
 
-const rowsOn = (world: World, node: NodeId, key: Bytes): KeyVersions | undefined =>
+const cardsOn = (world: World, node: NodeId, key: Bytes): KeyVersions | undefined =>
   rowByKey(world.transactions.versions[node] ?? [], key);
 
 /** Returns the value that a lock or write record stores. A long value has its own row, which may be reported later. */
@@ -108,7 +108,7 @@ function valueIn(
   if (type !== 'Put') return type === 'Delete' ? { value: null } : {};
   const value =
     shortValue ??
-    rowsOn(world, node, key)?.values.find((each) => each.startTs === startTs)?.value ??
+    cardsOn(world, node, key)?.values.find((each) => each.startTs === startTs)?.value ??
     txnOf(world, startTs)?.buffer.find(([each]) => each === key)?.[1];
   return { value: value ?? '' };
 }
@@ -154,7 +154,7 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<EventOfTyp
   'mvcc/lock-written': (world, node, event) => {
     const { key, primary, lockType, region } = event;
     if (!appliesFirst(world, node, region)) return;
-    const before = rowsOn(world, node, key)?.lock;
+    const before = cardsOn(world, node, key)?.lock;
     // Skip a rewrite of an existing lock. A heartbeat or a reader does that only to update its TTL or timestamps.
     if (before?.startTs === event.startTs && before.lockType === lockType) return;
     log(world, node, {
@@ -172,7 +172,7 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<EventOfTyp
     const commitTs = Number(event.commitTs);
     const isRewritten =
       overlappedRollback &&
-      rowsOn(world, node, key)?.writes.some((row) => row.commitTs === commitTs);
+      cardsOn(world, node, key)?.writes.some((row) => row.commitTs === commitTs);
     if (isRewritten) return;
     const startTs = Number(event.startTs);
     const plain = plainWriteOf(world, startTs);
@@ -182,7 +182,7 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<EventOfTyp
     log(world, node, { type: 'key/committed', key, startTs, commitTs, ...value });
   },
   'mvcc/lock-removed': (world, node, { key, region }) => {
-    const lock = appliesFirst(world, node, region) ? rowsOn(world, node, key)?.lock : null;
+    const lock = appliesFirst(world, node, region) ? cardsOn(world, node, key)?.lock : null;
     if (lock) log(world, node, { type: 'key/unlocked', key, startTs: Number(lock.startTs) });
   },
   'node/killed': logDeath,

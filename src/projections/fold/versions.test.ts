@@ -65,7 +65,7 @@ function installSnapshot(node: NodeId, to: Region): void {
 }
 
 /** Lists a store's keys, each with its Region and newest value. */
-function rowsOn(store: NodeId): [string, number, string | null | undefined][] {
+function cardsOn(store: NodeId): [string, number, string | null | undefined][] {
   const world = worldOf(journal);
   const rows = world.transactions.versions[store] ?? [];
   return rows.map(({ key, region, writes }) => [key, region, writes[0]?.shortValue]);
@@ -73,13 +73,13 @@ function rowsOn(store: NodeId): [string, number, string | null | undefined][] {
 
 test('a store that left a Region, and comes back after its split, has what the snapshot holds', () => {
   journal.tell('s3', { type: 'raftstore/peer-destroyed', region: 1, peer: 13, reason: 'removed' });
-  expect(rowsOn('s3')).toEqual([]);
+  expect(cardsOn('s3')).toEqual([]);
   for (const store of ['s1', 's2']) split(store);
   for (const store of ['s1', 's2']) write(store, 2, 'ann', 'new');
   generateSnapshot(LEFT);
   write('s1', 2, 'ann', 'too new');
   installSnapshot('s3', LEFT);
-  expect(rowsOn('s3')).toEqual([['ann', 2, 'new']]);
+  expect(cardsOn('s3')).toEqual([['ann', 2, 'new']]);
 });
 
 test('a snapshot from before a split brings the keys of both halves', () => {
@@ -87,12 +87,12 @@ test('a snapshot from before a split brings the keys of both halves', () => {
   generateSnapshot(WHOLE);
   for (const store of ['s1', 's2']) split(store);
   installSnapshot('s4', WHOLE);
-  expect(rowsOn('s4')).toEqual([
+  expect(cardsOn('s4')).toEqual([
     ['ann', 1, 'old'],
     ['zoe', 1, 'old'],
   ]);
   split('s4');
-  expect(rowsOn('s4').map(([key, region]) => [key, region])).toEqual([
+  expect(cardsOn('s4').map(([key, region]) => [key, region])).toEqual([
     ['ann', 2],
     ['zoe', 1],
   ]);

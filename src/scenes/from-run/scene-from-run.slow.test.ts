@@ -6,7 +6,7 @@ import { pageDialect } from '../../lab/dialects/meanings.ts';
 import type { ClusterLab } from '../../lab/lab.ts';
 import { runOpening } from '../../lab/sample-data/sample-writes.ts';
 import { replicaKey } from '../../projections/pictures/cluster/replica-keys.ts';
-import { replicasOn } from '../../projections/pictures/cluster/rows.ts';
+import { replicasOn } from '../../projections/pictures/cluster/ranges.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { firstVisit } from '../../testing/harness/drivers/new-user.ts';
 import { failuresOf } from '../check-scene.ts';

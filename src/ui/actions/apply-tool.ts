@@ -78,6 +78,12 @@ export function clickEntity(live: Live, entity: Entity, keepsTool = false): void
   selectEntity(live, entity);
 }
 
+/** Kills a running store, or restarts one that is down. */
+export function switchPower(live: Live, node: NodeId): void {
+  const isDown = live.source.world.nodes[node]?.status === 'down';
+  issueAll(live, [{ type: isDown ? 'restart' : 'kill', node }]);
+}
+
 /** Selects a client and opens its request form, optionally prefilled. */
 export function openForm(
   client: NodeId,

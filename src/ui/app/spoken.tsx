@@ -29,7 +29,7 @@ import { every } from '../clock/timers.ts';
 import { nameWord } from '../../projections/topics/transactions/txn-words.ts';
 
 function describeCluster(world: World, _now: Micros, region: RegionId) {
-  const overview = overviewOf(world, world.at, region);
+  const overview = overviewOf(world, world.at);
   // Leave out text that changes constantly, such as the clock. A screen reader would never finish reading it.
   return {
     moment: statusLabel(regionStatus(world, region)),

@@ -28,6 +28,14 @@ export const grown = ({ x, y, width, height }: Box, dx: number, dy: number = dx)
   height: height + 2 * dy,
 });
 
+export function boundingBox(boxes: readonly Box[]): Box {
+  const x = Math.min(...boxes.map((box) => box.x));
+  const y = Math.min(...boxes.map((box) => box.y));
+  const right = Math.max(...boxes.map((box) => box.x + box.width));
+  const bottom = Math.max(...boxes.map((box) => box.y + box.height));
+  return { x, y, width: right - x, height: bottom - y };
+}
+
 /** The bounding box of a circle. */
 export const around = ({ x, y }: Point, radius: number): Box =>
   grown({ x, y, width: 0, height: 0 }, radius);

@@ -16,12 +16,12 @@ test.each([
   const leader = leaderOf(lab.world, 1)?.store ?? '';
   const name = leader.toUpperCase();
   expect(statusLabel(regionStatus(lab.world, 1))).toBe(`${name} leads`);
-  expect(overviewOf(lab.world, lab.world.at, null).stripes[leader]).toEqual(['leader']);
+  expect(overviewOf(lab.world, lab.world.at).stripes[leader]).toEqual(['leader']);
 
   await runAll(lab, [`${verb} ${leader}`]);
   const { world } = lab;
   expect(statusLabel(regionStatus(world, 1))).toBe(label);
-  const { heads, remarks } = overviewOf(world, world.at, null);
+  const { heads, remarks } = overviewOf(world, world.at);
   expect(heads.find(({ node }) => node === leader)?.remark?.words).toBe(inHead);
   expect(remarks[1]?.words).toBe(label);
 });

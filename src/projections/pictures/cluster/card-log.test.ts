@@ -4,49 +4,47 @@ import { expect, test } from 'vitest';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { listener } from '../../../testing/harness/drivers/listener.ts';
 import type { World } from '../../state/world.ts';
-import { openRowsOf } from './cards.ts';
-import { replicaTableOf } from './rows.ts';
+import { cardsOf } from './cards.ts';
 import { MEANINGS } from '../../../lab/dialects/meanings.ts';
 import { firstVisit } from '../../../testing/harness/drivers/new-user.ts';
 
-function labelsIn(world: World, cells: number): string[] | undefined {
-  const open = replicaTableOf(world).rows.map(({ startKey }) => startKey);
-  const { cards } = openRowsOf(world, world.at, {
-    open,
-    tiles: 0,
-    cells,
-    chosen: [],
-    inUse: [],
-    detail: 'usual',
+function logsIn(world: World, cells: number) {
+  const options = { chosen: [], inUse: [], detail: 'usual' } as const;
+  const { cards } = cardsOf(world, world.at, {
+    ...options,
+    capacityOf: () => ({ tiles: 0, cells }),
   });
-  return cards.findLast(({ region }) => region === 1)?.log.map(({ label }) => label);
+  return Object.fromEntries(cards.map(({ store, log }) => [store, log]));
 }
 
-test('setup entries share one cell, but the same request from the user keeps its label', async () => {
-  const lab = await firstVisit(2, undefined, MEANINGS.early.dialect);
-  await runAll(lab, [
-    'config set raftstore.raft-log-gc-threshold 1000',
-    'put bob 1',
-    'wait 300ms',
-    'try move 5 ann bob',
-    'wait 1s',
-  ]);
-  await runAll(lab, ['batch-delete ann bob joe', 'wait 300ms']);
-  expect(labelsIn(lab.world, 6)).toEqual([
-    'setup',
-    'bob = 1',
-    'setup',
-    'lock 2 keys',
-    'commit 2 keys',
-    'delete 3 keys',
+test('every replica has the same indexes, and one that is behind lacks the last of them', async () => {
+  const { lab } = await listener(2);
+  await runAll(lab, ['wait 1s', 'put ann 1', 'wait 500ms']);
+  const behind = Object.values(lab.world.replicas)
+    .flatMap((all) => all[1] ?? [])
+    .find(({ role }) => role !== 'leader')!.store;
+  await runAll(lab, [`kill ${behind}`, 'put bob 2', 'wait 500ms']);
+  const logs = logsIn(lab.world, 2);
+  expect(new Set(Object.values(logs).map((log) => log.map(({ index }) => index).join())).size).toBe(
+    1,
+  );
+  expect(logs[behind]).toMatchObject([
+    { label: 'ann = 1', state: 'applied' },
+    { state: 'missing' },
   ]);
 });
 
-test('a housekeeping entry is shown only if a cell is free', async () => {
+test('a setup entry is marked, but the same request from the user is not', async () => {
+  const lab = await firstVisit(2, undefined, MEANINGS.early.dialect);
+  await runAll(lab, ['config set raftstore.raft-log-gc-threshold 1000', 'put bob 1', 'wait 300ms']);
+  const cells = logsIn(lab.world, 2)['s1']!;
+  expect(cells.map(({ isSetup }) => isSetup)).toEqual([true, undefined]);
+  expect(cells[1]?.label).toBe('bob = 1');
+});
+
+test('what every replica has compacted is one cell', async () => {
   const { lab } = await listener(2);
-  await runAll(lab, ['put bob 1']);
-  while (!labelsIn(lab.world, 9)?.includes('compact the log') && lab.world.at < 60e6)
-    await lab.pass(20_000);
-  expect(labelsIn(lab.world, 9)?.at(-1)).toBe('compact the log');
-  expect(labelsIn(lab.world, 1)).toEqual(['bob = 1']);
+  await runAll(lab, ['put ann 1', 'put bob 1', 'put joe 1', 'wait 30s']);
+  const states = logsIn(lab.world, 9)['s1']!.map(({ state }) => state);
+  expect(states.filter((state) => state === 'compacted')).toEqual([states[0]]);
 });

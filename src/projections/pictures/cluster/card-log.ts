@@ -1,69 +1,71 @@
 // Selects the last few log entries that fit on a replica's card in the cluster picture.
 
+import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
 import { entryAt } from '../../state/log-window.ts';
 import type { LogEntry, Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { entryState, lastIndexOf, type EntryState } from '../../topics/raft/entry-state.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
-import { entryDisplay, type EntryDisplay } from './entry-label.ts';
+import { entryLabel } from './entry-label.ts';
 import { overrules } from './write-outcome.ts';
 
-export interface LogCell extends EntryDisplay {
+export interface LogCell {
   readonly index: number;
   readonly state: EntryState;
+  readonly label: string;
+  /** The entry's term. It is omitted if the replica does not have the entry. */
+  readonly term?: number;
+  /** Set for the empty entry with which a new leader begins its term. */
+  readonly beginsTerm?: true;
+  /** Set for an entry that Loom wrote to prepare the cluster. Its cell is gray. */
+  readonly isSetup?: true;
+  /** Set if another replica has a different entry at this index. */
+  readonly isDisputed?: true;
   /** Whether the entry will be overwritten, because a newer term has committed without it. */
   readonly isDoomed: boolean;
 }
 
-const HOUSEKEEPING: readonly string[] = ['compact-log', 'compute-hash', 'verify-hash'];
-
-const isHousekeeping = ({ content }: LogEntry): boolean =>
-  content.type === 'admin' && HOUSEKEEPING.includes(content.command);
-
-/** Chooses the log indexes to show. A Region's replicas all get the same ones, so that entries line up across cards. */
-function shownIndexes(
-  world: World,
-  group: readonly Replica[],
-  cells: number,
-  isBrief: boolean,
-): number[] {
-  const last = Math.max(...group.map((each) => lastIndexOf(world, each)));
-  const oldest = Math.min(
-    ...group.flatMap((each) => (each.initialized ? each.log.firstIndex : [])),
-  );
-  const region = group[0]?.region ?? 0;
-  const main: number[] = [];
-  const housekeeping: number[] = [];
-  let wasSetup = false;
-  for (let index = last; index >= oldest && main.length < cells; index--) {
-    const entries = isBrief ? group.flatMap(({ log }) => entryAt(log, index) ?? []) : [];
-    const areAll = (test: (entry: LogEntry) => boolean): boolean =>
-      entries.length > 0 && entries.every(test);
-    if (areAll(isHousekeeping)) housekeeping.push(index);
-    else {
-      const isSetup = areAll((entry) => isSetupEntry(world, region, entry));
-      if (!isSetup || !wasSetup) main.push(index);
-      wasSetup = isSetup;
-    }
-  }
-  return [...main, ...housekeeping].slice(0, cells).toSorted((a, b) => a - b);
+/**
+ * Chooses the log indexes to show. A Region's replicas all get the same ones, so that entries line up across cards. If
+ * every replica has compacted its log, one index before the oldest entry stands for all that is gone.
+ */
+export function shownIndexes(world: World, group: readonly Replica[], cells: number): number[] {
+  const logs = group.filter(({ initialized }) => initialized);
+  if (logs.length === 0) return [];
+  const last = Math.max(...logs.map((each) => lastIndexOf(world, each)));
+  const oldest = Math.min(...logs.map(({ log }) => log.firstIndex));
+  const first = Math.max(last - cells + 1, oldest - 1, RAFT_INIT_LOG_INDEX + 1);
+  return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
 }
 
-/**
- * Returns the log cells for a replica's card. With `isBrief`, consecutive entries that Loom wrote to prepare the
- * cluster share one cell, and housekeeping entries appear only if there is room.
- */
+function heldEntry(world: World, replica: Replica, index: number): LogEntry | null {
+  const state = entryState(world, replica, index);
+  return state === 'missing' || state === 'compacted' ? null : entryAt(replica.log, index);
+}
+
+/** Returns a cell for each of the group's `shownIndexes`, including those that this replica lacks. */
 export function cardLog(
   world: World,
   replica: Replica,
   group: readonly Replica[],
-  { cells, isBrief }: { readonly cells: number; readonly isBrief: boolean },
+  cells: number,
 ): LogCell[] {
-  return shownIndexes(world, group, cells, isBrief).map((index) => {
+  return shownIndexes(world, group, cells).map((index) => {
     const state = entryState(world, replica, index);
-    const entry = state === 'missing' ? null : entryAt(replica.log, index);
+    const entry = heldEntry(world, replica, index);
     if (entry === null) return { index, state, label: '', isDoomed: false };
-    const isDoomed = index > replica.commit && group.some((other) => overrules(other, entry));
-    return { index, state, ...entryDisplay(world, replica.region, entry), isDoomed };
+    const { term, content } = entry;
+    const differs = (other: Replica): boolean =>
+      (heldEntry(world, other, index)?.term ?? term) !== term;
+    return {
+      index,
+      state,
+      term,
+      label: entryLabel(content),
+      isDoomed: index > replica.commit && group.some((other) => overrules(other, entry)),
+      ...(content.type === 'empty' && { beginsTerm: true }),
+      ...(isSetupEntry(world, replica.region, entry) && { isSetup: true }),
+      ...(group.some(differs) && { isDisputed: true }),
+    };
   });
 }

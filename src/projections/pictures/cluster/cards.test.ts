@@ -1,28 +1,32 @@
-// Tests the replica cards of the cluster picture: their rows, key tiles, logs and timers.
+// Tests the replica cards of the cluster picture: their ranges, key tiles, logs and timers.
 
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import type { World } from '../../state/world.ts';
-import { openRowsOf, timeLeft } from './cards.ts';
-import { columnsOf } from './columns.ts';
+import { cardsOf, timeLeft } from './cards.ts';
+import { storeGroupsOf } from './store-groups.ts';
 import { overviewOf } from './overview.ts';
-import { rowNames, shortKey, replicaTableOf } from './rows.ts';
+import { rangeNames, shortKey } from './ranges.ts';
 
-/** The picture's rows and cards with every row open. */
+/** The picture's ranges and cards with every range open. */
 function openAllRows(world: World, overrides = {}) {
-  const open = replicaTableOf(world).rows.map(({ startKey }) => startKey);
-  const options = { open, tiles: 2, cells: 3, chosen: [], inUse: [], detail: 'usual' as const };
-  return openRowsOf(world, world.at, { ...options, ...overrides });
+  const options = {
+    capacityOf: () => ({ tiles: 2, cells: 3 }),
+    chosen: [],
+    inUse: [],
+    detail: 'usual' as const,
+  };
+  return cardsOf(world, world.at, { ...options, ...overrides });
 }
 
-test('row names match their keys, and chosen and locked keys get tiles first', async () => {
+test('range names match their keys, and chosen and locked keys get tiles first', async () => {
   const lab = await labOf();
   const puts = ['ann', 'bob', 'joe', 'zoe'].map((key) => `put ${key} 1`);
   await runAll(lab, ['wait 4s', 'begin', ...puts, 'commit', 'wait 1s', 'split r', 'wait 2s']);
   await runAll(lab, ['begin pessimistic as A', 'lock zoe', 'wait 1s']);
-  const { rows, cards } = openAllRows(lab.world, { chosen: [boundOf('txn', 'joe')] });
-  expect(rows.map((row) => [row.space, rowNames(row)[0], row.more])).toEqual([
+  const { ranges, cards } = openAllRows(lab.world, { chosen: [boundOf('txn', 'joe')] });
+  expect(ranges.map((range) => [range.space, rangeNames(range)[0], range.more])).toEqual([
     ['raw', 'before r', 0],
     ['raw', 'from r on', 0],
     ['txn', 'all keys', 2],
@@ -50,7 +54,7 @@ test('a partition shows its sides, the running timers, and then an entry that wi
   await runAll(lab, ['partition s3,c1|s1,s2,c2,pd1', 'put ann 2', 'wait 600ms']);
   expect(timer()?.left).toBeGreaterThan(0);
   expect(doomed()).toEqual([]);
-  expect(columnsOf(world, world.at, 1)).toMatchObject({
+  expect(storeGroupsOf(world, world.at)).toMatchObject({
     faults: [],
     groups: [
       { company: expect.stringContaining('c2'), captions: expect.arrayContaining(['a majority']) },
@@ -68,7 +72,7 @@ test('each side of a partition says what it can do', async () => {
   const lab = await labOf();
   const { world } = lab;
   const abilities = () =>
-    columnsOf(world, world.at, 1).groups.flatMap(({ ability }) => ability?.wordings[1] ?? []);
+    storeGroupsOf(world, world.at).groups.flatMap(({ ability }) => ability?.wordings[1] ?? []);
   await runAll(lab, ['wait 4s', 'put ann 1', 'wait 400ms', 'isolate s3']);
   expect(abilities()[1]).toBe('Can only wait');
   await lab.run('config set client.lease-reads true');
@@ -79,7 +83,7 @@ test('each side of a partition says what it can do', async () => {
 
 test('a lesson that hides PD shows every client with its cut links, and PD only while it is down', async () => {
   const lab = await labOf();
-  const overview = () => overviewOf(lab.world, lab.world.at, 1, 'clients');
+  const overview = () => overviewOf(lab.world, lab.world.at, 'clients');
   await runAll(lab, ['wait 4s', 'isolate c1', 'cut s2 c2']);
   expect(overview().clients.map(({ doing }) => doing)).toEqual(['cut off', 'no link to S2']);
   expect(overview().faults.flatMap(({ from, to }) => [from, to])).toContain('c2');

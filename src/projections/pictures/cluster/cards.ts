@@ -1,12 +1,10 @@
-// Builds the contents of the cluster picture's open (expanded) rows. A row is a key range, usually one Region. Each
-// replica gets a card, which shows its log and a tile for each key that fits.
+// Builds the cards of the cluster picture. Each replica gets one, which shows its role, its log, and a tile for each key
+// that fits.
 
 import { t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
 import { keyOfBound } from '../../../tikv/raftstore/key-space.ts';
-import { covers } from '../../../tikv/raftstore/merge.ts';
 import { regionHolds, type Bounds } from '../../../tikv/raftstore/region.ts';
 import {
   snapshotReceivers,
@@ -17,35 +15,34 @@ import {
   leaseOf,
   newestTerm,
   replicasOf,
-  termSpans,
 } from '../../topics/cluster/selectors.ts';
-import { cutFrom } from '../../topics/cluster/reach.ts';
+import { regionFill, type RegionFill } from '../../topics/cluster/region-fill.ts';
 import type { MapKey } from '../../topics/pd/ordered-map.ts';
-import { lastIndexOf } from '../../topics/raft/entry-state.ts';
 import {
   asksForVotes,
-  lagOf,
   replicaStatus,
-  roleOf,
   type ReplicaStatus,
 } from '../../topics/raft/replica-status.ts';
-import { roleLabel } from '../../topics/raft/replica-words.ts';
-import { nodeName } from '../../state/format.ts';
-import type { Campaign, Replica } from '../../state/raft.ts';
+import type { Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
-import { LAG_ALARM_THRESHOLD } from '../../topics/status/alarms.ts';
 import { lastLeadership } from '../../topics/status/region-status.ts';
 import { txnLabel } from '../../topics/transactions/txn-words.ts';
-import { entryLabel } from './entry-label.ts';
 import { type WriteOutcome, writeOutcomeOf } from './write-outcome.ts';
-import type { ReplicaKey, ListedKey, Remark, TileCaption } from './parts.ts';
-import { leavingStore } from './remarks.ts';
-import { replicaKey, isListComplete, keysIn, mayBeLost } from './replica-keys.ts';
-import { replicasOn, replicaTableOf, type RangeRow } from './rows.ts';
-import { FRESH_FOR } from './store-keys.ts';
+import type { CardDetail, ReplicaKey, ListedKey, Remark, TileCaption } from './parts.ts';
+import {
+  emptyWords,
+  entriesBehind,
+  gapWordings,
+  membershipWords,
+  notesOf,
+  numbersOf,
+  roleWord,
+} from './card-words.ts';
+import { replicaKey, isListComplete, keysIn, lockedKeysOn, mayBeLost } from './replica-keys.ts';
+import { replicasOn, replicaTableOf, type KeyRange } from './ranges.ts';
 import { isNamesake } from './stored-key.ts';
 import { txnNotes, type TxnNotes } from './txn-notes.ts';
-import { cardLog, type LogCell } from './card-log.ts';
+import { cardLog, shownIndexes, type LogCell } from './card-log.ts';
 
 export interface TileModel extends MapKey, ReplicaKey, TxnNotes {
   /** The encoded key, which can be compared with Region bounds. */
@@ -69,7 +66,7 @@ export interface TileModel extends MapKey, ReplicaKey, TxnNotes {
   readonly isNamesake?: boolean;
 }
 
-/** One replica's card in the cluster picture. It can span several adjacent open rows, and its bounds cover them all. */
+/** One replica's card in the cluster picture. It can span several adjacent ranges, and its bounds cover them all. */
 export interface CardModel extends Bounds {
   readonly store: NodeId;
   readonly region: RegionId;
@@ -77,8 +74,17 @@ export interface CardModel extends Bounds {
   readonly role: string;
   /** Set if the card is titled with its Region's name, in which case `role` holds that name. */
   readonly namesRegion?: true;
+  readonly term: number;
+  /** The last index that this replica knows to be committed. */
+  readonly commit: number;
+  /** How many committed entries the replica lacks. It is 0 if they are merely on their way. */
+  readonly behind: number;
   /** Short notes on the replica's current state, the most important first. */
   readonly notes: readonly string[];
+  /** The term, the log's extent and the commit index in words, for those who cannot see the disc and the cells. */
+  readonly numbers: readonly string[];
+  /** The keys that are locked on this replica, whether or not they have tiles. */
+  readonly lockedKeys: readonly Bytes[];
   readonly isFrozen: boolean;
   /** The text to show if the card has no tiles. */
   readonly instead: string;
@@ -91,9 +97,9 @@ export interface CardModel extends Bounds {
   /** The leader that sent the snapshot, once it has fully arrived and is being installed. */
   readonly snapshotFrom: NodeId | null;
   readonly log: readonly LogCell[];
-  /** A warning that the replica needs entries that are no longer in the leader's log, or null. */
-  readonly gap: string | null;
-  readonly parts: readonly { readonly row: Bytes; readonly tiles: readonly TileModel[] }[];
+  /** Wordings of a warning that the replica needs entries that the leader's log no longer has. Usually there are none. */
+  readonly gap: readonly string[];
+  readonly parts: readonly { readonly range: Bytes; readonly tiles: readonly TileModel[] }[];
 }
 
 export const withTiles = (
@@ -101,41 +107,44 @@ export const withTiles = (
   change: (tile: TileModel) => TileModel | [],
 ): CardModel => ({
   ...card,
-  parts: card.parts.map(({ row, tiles }) => ({ row, tiles: tiles.flatMap(change) })),
+  parts: card.parts.map(({ range, tiles }) => ({ range, tiles: tiles.flatMap(change) })),
 });
 
-export interface OpenRow extends RangeRow {
-  /** The number of the row's keys that are hidden for lack of space. */
+export interface DrawnRange extends KeyRange {
+  /** The number of the range's keys that are hidden for lack of space. */
   readonly more: number;
-  /** Whether all of the row's keys are known. If not, `more` is only a lower bound. */
+  /** Whether all of the range's keys are known. If not, `more` is only a lower bound. */
   readonly isComplete: boolean;
   /** The store of the Region's current leader, or of its most recent leader if it has none now. */
   readonly lastLeader: NodeId | null;
-  /** The nodes that cannot talk to `lastLeader`. */
-  readonly cutOff: readonly NodeId[];
-  /** The Region's key count, and the count at which it splits. */
-  readonly size?: { readonly count: number; readonly limit: number };
+  /** The newest term and the highest commit index among the Region's replicas. */
+  readonly term: number;
+  readonly commit: number;
+  /** The log indexes that the Region's cards show. */
+  readonly indexes: readonly number[];
+  readonly fill: RegionFill | null;
+  /** The encoded keys at which the Region is about to split. */
+  readonly cuts: readonly Bytes[];
+  /** Describes the members during a membership change, and is null otherwise. */
+  readonly membership: string | null;
 }
 
-export interface OpenRows {
-  readonly rows: readonly OpenRow[];
+export interface RangeCards {
+  readonly ranges: readonly DrawnRange[];
   readonly cards: readonly CardModel[];
 }
 
-/**
- * A card's level of detail. `plain` uses no Raft terminology except the roles. `logs` gives the log priority over the
- * keys. `numbers` also shows terms, indexes and timers at all times.
- */
-export type CardDetail = 'plain' | 'usual' | 'logs' | 'numbers';
-
-export interface CardOptions {
-  /** The start keys of the open rows. */
-  readonly open: readonly Bytes[];
-  /** The number of tiles and log cells that fit on a card. */
+/** The number of tiles and log cells that fit on a card. */
+export interface Capacity {
   readonly tiles: number;
   readonly cells: number;
   /** How many tiles' worth of space each pending split marker takes up. */
   readonly perCut?: number;
+}
+
+export interface CardOptions {
+  /** Returns null for a range that is too narrow for cards, or that is not drawn. */
+  readonly capacityOf: (range: KeyRange) => Capacity | null;
   /** The encoded keys that have the highest priority when a card cannot show all of its keys. */
   readonly chosen: readonly Bytes[];
   /** The encoded keys that clients are using. They take priority over idle keys when a card cannot show them all. */
@@ -149,26 +158,38 @@ export interface CardOptions {
   readonly isBare?: boolean;
 }
 
-export function openRowsOf(world: World, now: Micros, options: CardOptions): OpenRows {
+export function cardsOf(world: World, now: Micros, options: CardOptions): RangeCards {
   const table = replicaTableOf(world);
-  const rows: OpenRow[] = [];
+  const ranges: DrawnRange[] = [];
   const cards: CardModel[] = [];
-  for (const [i, row] of table.rows.entries()) {
-    if (!options.open.includes(row.startKey)) continue;
-    const all = listedKeys(world, row, options);
-    const pendingSplitKeys = splitKeys(world, row.region);
-    const keys = keysThatFit(all, pendingSplitKeys, options);
+  const capacities = table.ranges.map(options.capacityOf);
+  // A Region that has several ranges draws its log in the last one.
+  const cellsOf = new Map(
+    table.ranges.flatMap(({ region }, i) => (capacities[i] ? [[region, capacities[i].cells]] : [])),
+  );
+  for (const [i, range] of table.ranges.entries()) {
+    const capacity = capacities[i];
+    if (!capacity) continue;
+    const all = capacity.tiles === 0 ? [] : listedKeys(world, range, options);
+    const pendingSplitKeys = splitKeys(world, range.region);
+    const keys = keysThatFit(all, pendingSplitKeys, capacity, options);
     const namesakes = keys.filter((key) => isNamesake(world, key));
-    const leader = leaderOf(world, row.region) ?? lastLeadership(world, row.region);
-    rows.push({
-      ...row,
+    const leader = leaderOf(world, range.region) ?? lastLeadership(world, range.region);
+    const group = replicasOf(world, range.region);
+    ranges.push({
+      ...range,
       more: all.length - keys.length,
-      isComplete: isListComplete(world, row),
+      isComplete: capacity.tiles === 0 || isListComplete(world, range),
       lastLeader: leader?.store ?? null,
-      cutOff: leader ? cutFrom(world, leader.store) : [],
+      term: newestTerm(world, range.region),
+      commit: Math.max(0, ...group.map(({ commit }) => commit)),
+      indexes: shownIndexes(world, group, cellsOf.get(range.region) ?? 0),
+      fill: regionFill(world, range.region),
+      cuts: pendingSplitKeys.filter((cut) => regionHolds(range, cut)),
+      membership: membershipWords(world, range.region),
     });
-    for (const [store, column] of table.replicas) {
-      const replica = column[i];
+    for (const [store, held] of table.replicas) {
+      const replica = held[i];
       if (replica === undefined) continue;
       const tiles = (replica.initialized ? keys : []).map((key, k): TileModel => {
         const before = keys[k - 1]?.bound ?? key.bound;
@@ -176,28 +197,31 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
         const tile = subdued({ ...tileOf(world, now, replica, key), isAfterSplit }, options);
         return namesakes.includes(key) ? { ...tile, isNamesake: true } : tile;
       });
-      const part = { row: row.startKey, tiles };
-      const aboveIndex = cards.findLastIndex((card) => card.store === store);
-      const above = cards[aboveIndex];
-      const { startKey, endKey } = row;
-      if (above?.region === replica.region && above.endKey === startKey)
-        cards[aboveIndex] = { ...above, endKey, parts: [...above.parts, part] };
-      else cards.push({ ...cardBaseOf(world, replica, options), startKey, endKey, parts: [part] });
+      const part = { range: range.startKey, tiles };
+      const previous = cards.findLastIndex((card) => card.store === store);
+      const left = cards[previous];
+      const { startKey, endKey } = range;
+      if (left?.region === replica.region && left.endKey === startKey)
+        cards[previous] = { ...left, endKey, parts: [...left.parts, part] };
+      else {
+        const base = cardBaseOf(world, replica, cellsOf.get(replica.region) ?? 0, options);
+        cards.push({ ...base, startKey, endKey, parts: [part] });
+      }
     }
   }
-  return { rows, cards };
+  return { ranges, cards };
 }
 
 /**
- * Lists the keys that a row could show. At the detail level `plain`, this includes one key from `chosen` that no store
+ * Lists the keys that a range could show. At the detail level `plain`, this includes one key from `chosen` that no store
  * has, so that the user can see that it was lost.
  */
-function listedKeys(world: World, row: RangeRow, { tiles, detail, chosen }: CardOptions) {
-  const storedKeys = tiles === 0 ? [] : keysIn(world, row);
+function listedKeys(world: World, range: KeyRange, { detail, chosen }: CardOptions) {
+  const storedKeys = keysIn(world, range);
   const bound = chosen.find(
-    (it) => regionHolds(row, it) && storedKeys.every((key) => key.bound !== it),
+    (it) => regionHolds(range, it) && storedKeys.every((key) => key.bound !== it),
   );
-  const name = bound && detail === 'plain' && row.space === null && keyOfBound(bound);
+  const name = bound && detail === 'plain' && range.space === null && keyOfBound(bound);
   if (!name) return storedKeys;
   const lost = { ...name, bound, isLocked: false, isChanging: false, changedAt: 0 };
   return [...storedKeys, lost].toSorted((a, b) => (a.bound < b.bound ? -1 : 1));
@@ -225,7 +249,8 @@ function splitKeys(world: World, region: RegionId): readonly Bytes[] {
 function keysThatFit(
   all: readonly ListedKey[],
   pendingSplitKeys: readonly Bytes[],
-  { tiles: capacity, perCut = 0, chosen, inUse }: CardOptions,
+  { tiles: capacity, perCut = 0 }: Capacity,
+  { chosen, inUse }: CardOptions,
 ): readonly ListedKey[] {
   const tiles = Math.max(Math.min(2, capacity), capacity - perCut * pendingSplitKeys.length);
   if (all.length <= tiles) return all;
@@ -288,143 +313,37 @@ function missingValueWords(
 function cardBaseOf(
   world: World,
   replica: Replica,
-  { cells, detail, hidesDoom, isBare }: CardOptions,
+  cells: number,
+  { detail, hidesDoom, isBare }: CardOptions,
 ): Omit<CardModel, keyof Bounds | 'parts'> {
-  const { store, region, arriving, installing, initialized } = replica;
+  const { store, region, arriving, installing, initialized, described } = replica;
   const isUp = isAlive(world, store);
   const isGone = world.nodes[store]?.status === 'destroyed';
-  const status = replicaStatus(replica, isUp);
   const group = replicasOf(world, region);
   const sender = leadersOf(world, region).find((each) => snapshotReceivers(each).includes(store));
-  const { term, lastIndex: index } = replica.disk;
-  const onDisk =
-    detail === 'numbers' ? [t('log to {index}', { index }), t('term {term}', { term })] : [];
-  const fullLog = initialized
-    ? cardLog(world, replica, group, { cells, isBrief: detail === 'usual' })
-    : [];
+  const fullLog = initialized ? cardLog(world, replica, group, cells) : [];
   const log = hidesDoom ? fullLog.map((cell) => ({ ...cell, isDoomed: false })) : fullLog;
   const doomedLabel = log.find(({ isDoomed }) => isDoomed)?.label;
-  const lossNotes = detail === 'logs' ? lossWords(world, replica, doomedLabel) : [];
   const snapshotProgress = installing === null ? arriving && arriving.chunk / arriving.chunks : 1;
+  const hasNotes = initialized && !isGone && !isBare;
   return {
     store,
     region,
-    status,
+    status: replicaStatus(replica, isUp),
     role: isUp ? roleWord(world, replica, detail) : isGone ? t('was on disk') : t('on disk'),
-    notes:
-      !initialized || isBare
-        ? []
-        : [...lossNotes, ...(isUp ? notesOf(world, replica, group, detail) : onDisk)],
+    term: (isUp ? replica : replica.disk).term,
+    commit: replica.commit,
+    behind: hasNotes ? entriesBehind(world, replica, group) : 0,
+    notes: hasNotes ? notesOf(world, replica, group, { detail, doomedLabel }) : [],
+    numbers: initialized ? numbersOf(replica, isUp) : [],
+    lockedKeys: initialized && described !== null ? lockedKeysOn(world, store, described) : [],
     isFrozen: isUp && replica.mergingInto !== undefined,
     instead: emptyWords(world, replica, isUp && snapshotProgress === 1),
     snapshotFrom: isUp && snapshotProgress === 1 ? (sender?.store ?? null) : null,
     received: isUp ? snapshotProgress : null,
     log,
-    gap:
-      detail === 'numbers' && initialized && !isGone && !isBare ? gapWords(world, replica) : null,
+    gap: hasNotes && detail !== 'plain' ? gapWordings(world, replica) : [],
   };
-}
-
-/** Returns a note about an entry that is going to be overwritten, or that just was. */
-function lossWords(world: World, { log: { removed } }: Replica, doomed?: string): string[] {
-  if (doomed !== undefined) return [t('{entry} will be lost', { entry: doomed })];
-  const [gone] = removed !== null && world.at < removed.at + FRESH_FOR ? removed.entries : [];
-  return gone ? [t('{entry} was replaced', { entry: entryLabel(gone.content) })] : [];
-}
-
-function gapWords(world: World, replica: Replica): string | null {
-  const next = lastIndexOf(world, replica) + 1;
-  const first = leaderOf(world, replica.region)?.log.firstIndex ?? 0;
-  return next < first
-    ? t('It needs entry {next}, but the leader’s log begins at {first}.', { next, first })
-    : null;
-}
-
-function emptyWords(
-  world: World,
-  { initialized, described }: Replica,
-  hasSnapshot: boolean,
-): string {
-  if (hasSnapshot) return t('snapshot arrived');
-  if (!initialized || described === null) return t('no data yet');
-  return isListComplete(world, described) ? t('no keys') : t('not kept');
-}
-
-/** Returns a note if the replica has not applied its Region's latest split or merge, and false otherwise. */
-function rangeNote(world: World, { described, region }: Replica): string | false {
-  const newest = world.regions[region]?.region;
-  if (described === null || newest === undefined) return false;
-  if (!covers(newest, described)) return t('not split yet');
-  return !covers(described, newest) && t('not merged yet');
-}
-
-/** The label for a replica's role. An uninitialized replica does not know its role, so use the Region's peers. */
-function roleWord(world: World, replica: Replica, detail: CardDetail): string {
-  const peer = world.regions[replica.region]?.region.peers.find(({ id }) => id === replica.peer);
-  const isNewLearner = !replica.initialized && peer?.role === 'Learner';
-  const role = isNewLearner ? 'learner' : roleOf(replica);
-  // Plain cards are for beginners, who have not learned about pre-vote yet.
-  return detail === 'plain' && role === 'pre-candidate' ? t('asks for votes') : roleLabel(role);
-}
-
-function notesOf(
-  world: World,
-  replica: Replica,
-  group: readonly Replica[],
-  detail: CardDetail,
-): string[] {
-  const hasNumbers = detail === 'numbers';
-  const { store, region, campaign, term, commit, votedFor } = replica;
-  const terms = group
-    .filter((each) => each.initialized && isAlive(world, each.store))
-    .map((each) => each.term);
-  // A removed replica stays on its store until it learns of its removal.
-  const isRemoved =
-    world.regions[region]?.region.peers.every(({ id }) => id !== replica.peer) === true;
-  const isLeaving = isRemoved || leavingStore(world, region) === store;
-  const isOld = terms.some((other) => other > term);
-  const count = lagOf(replica, leaderOf(world, region));
-  const showsTerm =
-    hasNumbers ||
-    detail === 'logs' ||
-    (detail === 'usual' && terms.some((other) => other !== term));
-  return [
-    campaign !== null &&
-      t('needs {count, plural, one {# more vote} other {# more votes}}', {
-        count: votesMissing(campaign),
-      }),
-    replica.mergingInto !== undefined && t('frozen'),
-    rangeNote(world, replica),
-    detail === 'logs' && hasSteppedDown(world, replica) && t('was the leader'),
-    isLeaving && roleOf(replica) !== 'leaving' && t('will leave'),
-    showsTerm && (isOld ? t('old term {term}', { term }) : t('term {term}', { term })),
-    count >= LAG_ALARM_THRESHOLD && t('{count} behind', { count }),
-    hasNumbers &&
-      votedFor !== null &&
-      votedFor !== store &&
-      replica.leader === null &&
-      t('voted for {store}', { store: nodeName(votedFor) }),
-    hasNumbers && logWords(replica),
-    hasNumbers && t('commit {index}', { index: commit }),
-  ].filter((note) => note !== false);
-}
-
-const hasSteppedDown = (world: World, { store, region, term, role }: Replica): boolean =>
-  role !== 'leader' &&
-  termSpans(world, region).some((it) => it.leader === store && it.term === term);
-
-const logWords = ({ log: { firstIndex: first, lastIndex: index } }: Replica): string =>
-  first > RAFT_INIT_LOG_INDEX + 1 && first <= index
-    ? t('log {first}–{index}', { first, index })
-    : t('log to {index}', { index });
-
-/** The number of votes that a candidate still needs. In a joint configuration, it is the larger of two shortfalls. */
-function votesMissing({ votes, majorities }: Campaign): number {
-  const won = votes.filter(({ answer }) => answer === 'own' || answer === 'granted');
-  const missing = majorities.map(
-    ({ voters, needed }) => needed - won.filter(({ peer }) => voters.includes(peer)).length,
-  );
-  return Math.max(0, ...missing);
 }
 
 export interface TimeLeft {

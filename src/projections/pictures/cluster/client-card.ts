@@ -63,6 +63,7 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
   return {
     ...work,
     ...(asked && { asked }),
+    ...(client && status === 'up' && { awaits: awaitedBy(world, client) }),
     node,
     status,
     waits,
@@ -80,6 +81,14 @@ function lastDestination({ open, ended, load }: ClientState): ClientCard['asked'
   const last = open.findLast(isRelevant) ?? (load ? undefined : ended.findLast(isRelevant));
   return last?.to && last.region !== null ? { store: last.to, region: last.region } : undefined;
 }
+
+/** Calls to different Regions run in parallel, so each key's newest call may be outstanding. Workloads are left out. */
+const awaitedBy = (world: World, { open }: ClientState): NonNullable<ClientCard['awaits']> =>
+  open
+    .filter(isUserOpIn(world))
+    .flatMap(({ tries = [] }) => [...new Map(tries.map((each) => [each.key, each])).values()])
+    .filter(({ isAnswered, failure }) => !isAnswered && failure === undefined)
+    .map(({ store, region }) => ({ store, region }));
 
 function workOf(
   world: World,

@@ -12,14 +12,18 @@ import { worldOf } from '../../../testing/fixtures/world-of.ts';
 import { foldRecord } from '../../fold/fold.ts';
 import { keepWorld } from '../../state/copy-on-write.ts';
 import { newWorld, type World } from '../../state/world.ts';
-import { openRowsOf } from './cards.ts';
+import { cardsOf } from './cards.ts';
 import { overviewOf } from './overview.ts';
 
 function pictureOf(world: World) {
-  const overview = overviewOf(world, world.at, null);
-  const open = overview.rows.map(({ startKey }) => startKey);
-  const options = { open, tiles: 8, cells: 3, chosen: [], inUse: [], detail: 'numbers' as const };
-  return { ...overview, ...openRowsOf(world, world.at, options) };
+  const overview = overviewOf(world, world.at);
+  const options = {
+    capacityOf: () => ({ tiles: 8, cells: 3 }),
+    chosen: [],
+    inUse: [],
+    detail: 'numbers' as const,
+  };
+  return { ...overview, ...cardsOf(world, world.at, options) };
 }
 
 const waitsIn = (world: World): string[] =>

@@ -1,17 +1,16 @@
-// Builds the overview in the cluster diagram: the store columns, the clients, PD, and a thin stripe for each key range
-// (row). The overview does not depend on which rows are expanded.
+// Builds the cluster picture's overview: the stores, the clients, PD, and each replica's status in each key range. It does
+// not depend on how much room there is for cards.
 
-import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import type { Micros } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { movesOf } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 import { clientCard } from './client-card.ts';
-import type { ReplicaMove } from './parts.ts';
+import type { ClientCard, ReplicaMove } from './parts.ts';
 import { pdCard } from './pd-card.ts';
 import { FRESH_FOR } from './store-keys.ts';
-import { rowAt, replicaTableOf } from './rows.ts';
 import { storesOverview, type Overview } from './stores-overview.ts';
-import { zoneColumns } from './zone-columns.ts';
+import { zoneGroups } from './zone-groups.ts';
 import { pdMembers } from '../../topics/cluster/pd-group.ts';
 import type { VisibleNodes } from './visible-nodes.ts';
 
@@ -30,18 +29,21 @@ function movesAt({ pd }: World, now: Micros): ReplicaMove[] {
   });
 }
 
-/** If `only` is set, the overview contains just that Region's rows. */
-export function overviewOf(
-  world: World,
-  now: Micros,
-  only: RegionId | null,
-  visible: VisibleNodes = 'all',
-): Overview {
-  const stores = storesOverview(world, now, only);
-  const { rows } = replicaTableOf(world);
+/** A transaction stays the subject until it has ended and the user has done something else. */
+function isAboutTransaction({ deeds }: World, clients: readonly ClientCard[]): boolean {
+  const last = deeds.list.at(-1)?.command;
+  return clients.some(
+    ({ node, startTs, steps, waits }) =>
+      startTs !== null &&
+      (waits.length > 0 ||
+        steps.some(({ state }) => state === 'running' || state === 'to-do') ||
+        (last?.type === 'request' && last.client === node && steps.length > 1)),
+  );
+}
+
+export function overviewOf(world: World, now: Micros, visible: VisibleNodes = 'all'): Overview {
+  const stores = storesOverview(world, now);
   const clients = Object.keys(world.clients).map((node) => clientCard(world, node, now));
-  const inUse = clients.flatMap(({ keys }) => keys.map(({ space, key }) => boundOf(space, key)));
-  const used = inUse.flatMap((bound) => rows[rowAt(rows, bound)]?.region ?? []);
   const pd = visible === 'stores' ? null : pdCard(world, now);
   const isPdNotable = pd?.members.length !== 0 || pd.status !== 'up';
   const shown = {
@@ -52,9 +54,9 @@ export function overviewOf(
   return {
     ...stores,
     ...shown,
-    ...zoneColumns(world, stores, [...shown.clients.map(({ node }) => node), ...members]),
+    ...zoneGroups(world, stores, [...shown.clients.map(({ node }) => node), ...members]),
     moves: movesAt(world, now),
-    inUse,
-    eventful: [...new Set([...stores.eventful, ...used])],
+    inUse: clients.flatMap(({ keys }) => keys.map(({ space, key }) => boundOf(space, key))),
+    isAboutTransaction: isAboutTransaction(world, clients),
   };
 }

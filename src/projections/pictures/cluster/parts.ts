@@ -9,6 +9,12 @@ import type { MapKey } from '../../topics/pd/ordered-map.ts';
 /** A semantic color. Each tone is drawn in the same color everywhere in the picture. */
 export type Tone = 'plain' | 'replication' | 'election' | 'lock' | 'commit' | 'fault';
 
+/**
+ * A card's vocabulary. `plain` uses no Raft terminology except the roles. `logs` adds notes on entries that will be
+ * lost. `numbers` adds votes, and shows timers and leases at all times.
+ */
+export type CardDetail = 'plain' | 'usual' | 'logs' | 'numbers';
+
 /** A key that at least one store has in its data, under a lock, or in its log. */
 export interface ListedKey extends MapKey {
   /** The encoded key, which can be compared with Region bounds. */
@@ -72,7 +78,6 @@ export type RegionRemark = Remark<
   | 'short'
   | 'new'
   | 'asleep'
-  | 'filling'
 >;
 
 export type StoreRemark = Remark<
@@ -128,6 +133,8 @@ export interface ClientCard {
   readonly waits: readonly WaitLine[];
   /** The destination of the client's last request. */
   readonly asked?: { readonly store: NodeId; readonly region: RegionId };
+  /** The replicas that have yet to answer the client's calls. */
+  readonly awaits?: readonly { readonly store: NodeId; readonly region: RegionId }[];
   /** The keys that the client's request or transaction uses. */
   readonly keys: readonly MapKey[];
 }

@@ -2,14 +2,14 @@
 
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import { openRowsOf } from './cards.ts';
+import { cardsOf } from './cards.ts';
 import { overviewOf } from './overview.ts';
 import { actorLines, linkLines, logLines, storeLines } from './picture-text.ts';
 
 test('describes each store, a client’s request, a cut link and a partition', async () => {
   const lab = await labOf();
   const { world } = lab;
-  const overview = () => overviewOf(world, world.at, 1);
+  const overview = () => overviewOf(world, world.at);
   await runAll(lab, ['wait 4s', 'put ann 1', 'wait 1s', 'cut s1 s2']);
   expect(actorLines(overview())[0]).toContain('c1: write: ann = 1');
   expect(linkLines(world, overview())).toEqual(['Link between S1 and S2: S1 → S2 cut']);
@@ -37,8 +37,8 @@ test('describes only a store’s own log entries, and marks the uncommitted ones
     'delete ann',
     'wait 200ms',
   ]);
-  const options = { open: [''], tiles: 0, cells: 2, chosen: [], inUse: [] };
-  const { cards } = openRowsOf(world, world.at, { ...options, detail: 'usual' });
+  const options = { capacityOf: () => ({ tiles: 0, cells: 2 }), chosen: [], inUse: [] };
+  const { cards } = cardsOf(world, world.at, { ...options, detail: 'usual' });
 
   const put = { words: '#7 term 6: ann = 1', isOpen: false };
   const open = { words: '#8 term 6: delete ann', isOpen: true };

@@ -5,22 +5,21 @@ import type { RegionId } from '../../../tikv/ids.ts';
 import { duration, nameIn, nodeName, nodeNames, series } from '../../state/format.ts';
 import { entryAt } from '../../state/log-window.ts';
 import type { World } from '../../state/world.ts';
-import { openRowsOf, timeLeft, type CardModel } from './cards.ts';
+import { cardsOf, timeLeft, type CardModel } from './cards.ts';
 import type { Overview } from './overview.ts';
 
 /** Returns one line per store that describes its replica of a Region, such as `S3, leader, term 6, log to 9, commit 9`. */
-export function storeLines(world: World, { heads, rows }: Overview, region: RegionId): string[] {
-  const { cards } = openRowsOf(world, world.at, {
-    open: rows.filter((row) => row.region === region).map(({ startKey }) => startKey),
-    tiles: 0,
-    cells: 0,
+export function storeLines(world: World, { heads }: Overview, region: RegionId): string[] {
+  const { cards } = cardsOf(world, world.at, {
+    capacityOf: (range) => (range.region === region ? { tiles: 0, cells: 0 } : null),
     chosen: [],
     inUse: [],
     detail: 'numbers',
   });
   return heads.map(({ node, status, remark }) => {
     const card = cards.find(({ store }) => store === node);
-    const replica = card === undefined ? [t('no replica')] : [card.role, ...card.notes];
+    const replica =
+      card === undefined ? [t('no replica')] : [card.role, ...card.notes, ...card.numbers];
     const state = remark === null ? [] : [remark.words];
     const details = status === 'up' ? [...replica, ...state] : [...state, ...replica];
     return series([nodeName(node), ...details]);

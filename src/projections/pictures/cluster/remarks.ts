@@ -19,7 +19,7 @@ import { statusLabel } from '../../topics/status/status-words.ts';
 
 /** A Region counts as new for this long after its split. */
 const NEW_FOR: Micros = 3_000_000;
-/** The fill level at which a size or disk meter first appears. */
+/** The fill level at which a disk meter first appears. */
 const METER_FROM = 0.5;
 
 const remark = <Kind extends string>(
@@ -31,10 +31,10 @@ const remark = <Kind extends string>(
   share === undefined ? { kind, words, tone } : { kind, words, tone, share: Math.min(1, share) };
 
 /** Caches status labels. Hundreds of Regions share just a few labels, and formatting one costs more than a lookup. */
-type Memoize = (key: string | number, make: () => RegionRemark) => RegionRemark;
+type Memoize = (key: string, make: () => RegionRemark) => RegionRemark;
 
 export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, RegionRemark> {
-  const remarkCache = new Map<string | number, RegionRemark>();
+  const remarkCache = new Map<string, RegionRemark>();
   const memoize: Memoize = (key, make) => {
     const found = remarkCache.get(key) ?? make();
     remarkCache.set(key, found);
@@ -60,8 +60,7 @@ export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, 
       (showsHeat ? heatRemark(world, id) : null) ??
       missingVotersRemark(world, shortfalls.get(id), memoize) ??
       (fresh.has(id) ? remark('new', t('new'), 'commit') : null) ??
-      (leader?.sleep.asleep ? remark('asleep', t('asleep'), 'plain') : null) ??
-      fillRemark(world, id, memoize);
+      (leader?.sleep.asleep ? remark('asleep', t('asleep'), 'plain') : null);
     if (found !== null) remarks.set(id, found);
   }
   return remarks;
@@ -141,40 +140,6 @@ function missingVotersRemark(
       : t('{count} of {voters} working', { count, voters });
     return remark('short', words, 'lock');
   });
-}
-
-/** Labels a Region that is at least half full, by key count or by size. */
-function fillRemark(
-  { pd, settings, regions }: World,
-  id: RegionId,
-  memoize: Memoize,
-): RegionRemark | null {
-  const flow = pd.flow[id];
-  const state = regions[id];
-  if (flow === undefined || state === undefined) return null;
-  const maxKeys = settings['coprocessor.region-max-keys'];
-  // Show no meter if the limit is one key, because the Region would always be full.
-  if (maxKeys === 1) return null;
-  // Ignore PD's measurements from before a split or a merge, because they describe a different key range.
-  const isCurrent = pd.regions[id]?.region.epoch.version === state.region.epoch.version;
-  const keys = state.data.length;
-  const measured = Math.max(
-    flow.approximateKeys / maxKeys,
-    flow.approximateSize / settings['coprocessor.region-max-size'],
-  );
-  const share = Math.max(keys / maxKeys, isCurrent ? measured : 0);
-  if (share < METER_FROM) return null;
-  // Count only raw keys. TiKV counts every version of a transactional key, which would not match the keys on screen.
-  if (share === keys / maxKeys && keys <= maxKeys)
-    // Negate the count so that its cache key differs from those of the percentages below.
-    return memoize(-keys, () => {
-      const words = t('{keys, number} of {most, number} keys', { keys, most: maxKeys });
-      return remark('filling', words, 'plain', share);
-    });
-  const percent = Math.min(100, Math.floor(share * 100));
-  return memoize(percent, () =>
-    remark('filling', t('{percent}% full', { percent }), 'plain', percent / 100),
-  );
 }
 
 /** The store whose replica the Region's operator will remove next. */

@@ -300,7 +300,7 @@ const locksOf = untilChange((world) => {
       .filter(({ lock }) => lock !== null)
       .flatMap(({ key, lock }) => {
         const region = regionAt(map, boundOf('txn', key));
-        return region === null ? [] : { region, startTs: lock!.startTs };
+        return region === null ? [] : { region, key, startTs: lock!.startTs };
       }),
   }));
 });
@@ -329,6 +329,11 @@ export const lockedRegions = untilChange(
       locksOf(world).map(({ store, locks }) => [store, new Set(locks.map(({ region }) => region))]),
     ),
 );
+
+export const lockedKeysOn = (world: World, store: NodeId, range: Bounds): Bytes[] =>
+  (locksOf(world).find((each) => each.store === store)?.locks ?? [])
+    .map(({ key }) => key)
+    .filter((key) => regionHolds(range, boundOf('txn', key)));
 
 /** Checks whether some replica's log holds a value in this key space that it has yet to apply. */
 const hasPending = (world: StableWorld, space: MapKey['space']): boolean =>

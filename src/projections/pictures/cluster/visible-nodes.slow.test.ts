@@ -26,7 +26,7 @@ test.each([
   for (const line of lines) {
     const end = world.at + 3e6;
     await hear([line], (narration) => {
-      const { clients, pd, groups } = overviewOf(world, world.at, null, visibleNodesOf(world));
+      const { clients, pd, groups } = overviewOf(world, world.at, visibleNodesOf(world));
       const drawn = [...clients.map(({ node }) => node), pd && 'PD'];
       for (const text of [narrationText(narration), ...groups.map(({ company = '' }) => company)])
         if (text.match(/\b(c\d|PD)\b/g)?.some((name) => !drawn.includes(name))) undrawn.add(text);

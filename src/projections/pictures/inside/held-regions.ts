@@ -4,7 +4,7 @@ import { compareBytes } from '../../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { detailedStatusOf, type DetailedStatus } from '../../topics/raft/replica-status.ts';
-import { replicasOn } from '../cluster/rows.ts';
+import { replicasOn } from '../cluster/ranges.ts';
 import { mapped, rangeName } from '../../topics/cluster/region-map.ts';
 
 export interface HeldRegion {

@@ -10,7 +10,7 @@ import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
 import { peerById } from '../../../tikv/raftstore/region.ts';
 import { isAlive, leaderOf, replicasOf, storesOf } from '../../topics/cluster/selectors.ts';
 import { storeStatus } from '../../topics/cluster/store-status.ts';
-import { rowNames } from '../cluster/rows.ts';
+import { rangeNames } from '../cluster/ranges.ts';
 import { STATE_WORDS } from '../../topics/raft/entry-state-words.ts';
 import type { EntryState } from '../../topics/raft/entry-state.ts';
 import { entryDisplay, type EntryDisplay } from '../cluster/entry-label.ts';
@@ -104,7 +104,7 @@ export function insideOf(world: World, disk: ReplicaDisk): ReplicaInside {
   return {
     store,
     region,
-    keys: described && (rowNames(described)[0] ?? null),
+    keys: described && (rangeNames(described)[0] ?? null),
     isDown,
     emptyMessage: emptyMessageOf(world, disk),
     verdict: emptyMessageOf(world, disk) ?? verdictOf(disk),

@@ -5,13 +5,13 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { chance, newRng } from '../../../base/rng.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { worldOnDisks } from '../../../projections/fold/world-on-disks.ts';
-import { openRowsOf, type TileModel } from '../../../projections/pictures/cluster/cards.ts';
+import { cardsOf, type TileModel } from '../../../projections/pictures/cluster/cards.ts';
 import type { ReplicaKey } from '../../../projections/pictures/cluster/parts.ts';
 import {
   isListComplete,
   lockedRegions,
 } from '../../../projections/pictures/cluster/replica-keys.ts';
-import { replicaTableOf, type RangeRow } from '../../../projections/pictures/cluster/rows.ts';
+import { replicaTableOf, type KeyRange } from '../../../projections/pictures/cluster/ranges.ts';
 import { keepWorld } from '../../../projections/state/copy-on-write.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -136,11 +136,9 @@ class Moment {
 
   compare(): void {
     this.#count('moments');
-    const { rows, replicas } = replicaTableOf(this.#world);
-    const { cards } = openRowsOf(this.#world, this.#world.at, {
-      open: rows.map(({ startKey }) => startKey),
-      tiles: Infinity,
-      cells: 1,
+    const { ranges: rows, replicas } = replicaTableOf(this.#world);
+    const { cards } = cardsOf(this.#world, this.#world.at, {
+      capacityOf: () => ({ tiles: Infinity, cells: 1 }),
       chosen: [],
       inUse: [],
       detail: 'usual' as const,
@@ -154,14 +152,14 @@ class Moment {
           seen,
           row,
           drawn,
-          parts.find((it) => it.row === row.startKey)?.tiles ?? [],
+          parts.find((it) => it.range === row.startKey)?.tiles ?? [],
         );
       }
   }
 
   #compareCard(
     seen: ObservedStore,
-    row: RangeRow,
+    row: KeyRange,
     drawn: Replica | undefined,
     tiles: readonly TileModel[],
   ): void {

@@ -89,8 +89,9 @@ const stores = (): LegendMark[] => [
     t('A value that the picture no longer keeps'),
     layered(box('none', 'line2', '3 2.5'), line('M11 11h10', 'muted', 2, '2 2')),
   ),
-  mark('timer', t('Time until an election'), line(RIM, 'election', 3)),
+  mark('timer', t('Time until an election. Each heartbeat refills it.'), line(RIM, 'election', 3)),
   mark('lease', t('The leader’s lease'), layered(box('inv'), line(RIM, 'commit', 3))),
+  mark('power', t('A store’s power switch'), line('M16 3v8M11.5 6a7 7 0 1 0 9 0', 'ink2', 1.6)),
 ];
 
 const pill = (hue: string, dashes?: string) =>
@@ -118,29 +119,40 @@ const messages = (): LegendMark[] => [
     t('A heartbeat or another routine message'),
     <circle cx="16" cy="11" r="4" fill={paint('muted')} />,
   ),
-  mark('message', t('A message, and where it is going'), pill('replication')),
+  // Untranslated: the first argument lists `data-mark` values.
+  mark('message move', t('A message, and where it is going'), pill('replication')),
   mark('doomed', t('A message that will be lost'), pill('fault', '4 3')),
 ];
 
 const logs = (): LegendMark[] => [
   entry('applied', t('A log entry, committed and applied')),
   entry('committed', t('Committed, but not applied yet')),
+  mark(
+    'commit-line',
+    t('This replica knows that the entries up to here are committed'),
+    line('M16 1v20', 'commit', 4),
+  ),
   entry('disk', t('On disk, but not committed')),
   entry('memory', t('Only in memory')),
   entry('compacted', t('Older entries, compacted away')),
 ];
 
 const regions = (): LegendMark[] => [
-  mark('thread', t('A Region’s Raft group'), line('M2 6v9h28V6M16 6v9', 'line2', 2)),
+  mark('thread', t('A Region’s Raft group'), line('M16 1v20', 'line2', 2)),
   mark(
-    'stripe',
-    t('Regions that are not open: bold where a store leads'),
-    layered(line('M1 5H31M1 17H31', 'line2', 4), line('M1 11H31', 'inv', 4)),
+    'meter',
+    t('How full a Region is. It splits when it is full.'),
+    layered(line(LINK, 'line', 6), line('M1 11H19', 'muted', 6)),
   ),
   mark(
-    'rate-stripe',
-    t('A replica in a closed row: bold if it leads, and green for the requests that it serves'),
-    layered(line(LINK, 'inv', 6), line('M1 11H15', 'commit', 6)),
+    'stripe',
+    t('Regions too narrow for cards: bold where a store leads'),
+    layered(line('M8 1v20M24 1v20', 'line2', 4), line('M16 1v20', 'inv', 4)),
+  ),
+  mark(
+    'flow',
+    t('Requests to a replica: closer dots mean more'),
+    line(LINK, 'replication', 5, '3 6'),
   ),
   mark(
     'queue',

@@ -14,8 +14,6 @@ import { Button } from '../../components/button.tsx';
 import { useFittingScale } from '../../components/use-fitting-scale.ts';
 import { useSize } from '../../components/use-size.ts';
 import { navigate, routeNow, useRoute } from '../../navigation/navigate.ts';
-import { regionShown } from '../../state/cluster/world-queries.ts';
-import { needsColumns } from '../../state/view/regions-shown.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
 import type { Endings } from './endings.ts';
 
@@ -102,12 +100,10 @@ function FinalPicture({ scene, world, at }: SceneEnding): ReactNode {
             key={scale}
             world={world}
             at={at}
-            region={needsColumns(world) ? null : regionShown(world, null)}
             {...(topic && { topic })}
             detail="plain"
             cast="clients"
             hasMessages={false}
-            hasLogMarks={false}
           />
         </div>
       )}

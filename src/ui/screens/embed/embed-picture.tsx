@@ -149,7 +149,6 @@ function Cluster({ name, width, height }: ViewProps): ReactNode {
         width={width}
         height={height - footer}
         region={name === 'weave' ? null : region}
-        detail={name === 'weave' ? 'usual' : 'plain'}
         keys={keys}
         favorsLeaders={isBank}
         {...lesson}

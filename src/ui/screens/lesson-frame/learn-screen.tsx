@@ -23,7 +23,6 @@ import { resolveView, isTall } from '../../../projections/pictures/views/names.t
 import { useIsPast, useSessionState, useStageModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { PictureNotices } from '../../panels/notices/picture-notices.tsx';
-import { useNeedsColumns, useRegionShown } from '../../state/view/regions-shown.ts';
 import { FittedPicture } from '../../views/cluster/fitted-picture.tsx';
 import { FirstVisit } from '../first-visit/first-visit.tsx';
 import { LearnBar } from '../bars/learn-bar.tsx';
@@ -226,7 +225,6 @@ const hasWritten = (world: World): boolean =>
   world.timeline.writes.some(({ op }) => !isSetupOp(world, op));
 
 function PlainPicture() {
-  const region = useRegionShown();
   const { phone } = useScreenKind();
   const hasTimeline = useViewer((viewer) => viewer.timelineOpen);
   const isPast = useIsPast();
@@ -239,7 +237,7 @@ function PlainPicture() {
     <>
       <Loading failed={renderNothing}>{isPointedAt && <SceneMarks />}</Loading>
       <FittedPicture
-        region={useNeedsColumns() ? null : region}
+        prefersRing
         detail="plain"
         leastTiles={leastTiles}
         marksNews={marksNews}

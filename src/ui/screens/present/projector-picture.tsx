@@ -12,7 +12,8 @@ import { CurveStrip } from '../../panels/timeline/curve-strip.tsx';
 import { useHasCurves } from '../../panels/timeline/use-curves.ts';
 import { useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { useManyRegions, useView } from '../../state/view/use-view.ts';
-import { useRegionShown } from '../../state/view/regions-shown.ts';
+import { resolveView } from '../../../projections/pictures/views/names.ts';
+import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 import { ClusterPicture } from '../../views/cluster/cluster-picture.tsx';
 import type { PictureOptions } from '../../views/cluster/picture-options.ts';
 import { Totals } from '../../views/cluster/account-totals.tsx';
@@ -39,14 +40,16 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
   const unit = unitOf(wall);
   const footerHeight = useHasCurves() ? CURVES.height : 0;
   const hasMany = useManyRegions();
-  const showsAllRegions = useView() === 'weave' || hasMany;
-  const shown = useRegionShown();
+  const view = useView();
+  const chosen = useViewer((viewer) => viewer.region);
+  const isPlain = useViewer((viewer) => resolveView(demoViewOf(viewer)).isPlain === true);
   const keys = useMemo(() => accounts.map((key) => boundOf('txn', key)), [accounts]);
   const pointed = useScene((scene) => scene.pointed);
   const baseOptions: PictureOptions = {
-    region: showsAllRegions ? null : shown,
+    region: view === 'ring' && chosen !== null ? chosen : null,
+    prefersRing: isPlain,
     cast: useModel(visibleNodesOf),
-    detail: hasMany ? 'usual' : 'plain',
+    detail: isPlain ? 'plain' : 'usual',
     keys,
     canSteer: true,
     favorsLeaders: keys.length > 0,
@@ -57,13 +60,13 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
   const { region, cast } = options;
   const traffic = useTraffic(options);
   const { topic } = traffic ?? options;
-  // In a small cluster, recompute the scale in step with the animation. The first Region split adds a row to the
+  // In a small cluster, recompute the scale in step with the animation. The first Region split adds a column to the
   // picture, and if the scale shrank any later, a key would briefly disappear for lack of room.
   const { box, scale, isAcross } = usePacedModel(
     hasMany || traffic !== null,
     (world, now) =>
       placeOnProjector(
-        overviewOn(topic, world, overviewOf(world, now, region, cast)),
+        overviewOn(topic, world, overviewOf(world, now, cast)),
         options,
         { ...wall, foot: footerHeight },
         { isBrief, traffic },
@@ -73,6 +76,7 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
       cast,
       topic,
       options.detail,
+      options.prefersRing,
       options.keys,
       options.canSteer,
       wall,
@@ -103,7 +107,6 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
           width={width / scale}
           height={height / scale}
           textBox={isAcross ? corner : undefined}
-          placing={{ left: x, scale }}
         />
       </div>
       {footerHeight > 0 && (

@@ -5,7 +5,7 @@ import { leaderOf } from '../../../projections/topics/cluster/selectors.ts';
 import { hasLostEntries } from '../../../projections/state/recovery.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { QUIET_PD } from '../../../storm/run/quiet-pd.ts';
-import { columnsOf } from '../../../projections/pictures/cluster/columns.ts';
+import { storeGroupsOf } from '../../../projections/pictures/cluster/store-groups.ts';
 import { tryNext } from '../../panels/story/try-next.ts';
 import { blockerWords, lossSentences, recoveryModel } from './recovery-model.ts';
 
@@ -47,7 +47,7 @@ test('the lanes zoom in on a short loss, and the finished recovery has a leader 
 test('a survivor that was cut off never catches up, and the headline leads to what it lost', async () => {
   const lab = await labOf(2, { stores: 3, settings: QUIET_PD, broken: [] }, () => undefined);
   const run = (lines: string) => runAll(lab, lines.split('; '));
-  const caption = () => columnsOf(lab.world, lab.world.at, 1).groups[0]?.captions[0];
+  const caption = () => storeGroupsOf(lab.world, lab.world.at).groups[0]?.captions[0];
   await run('wait 3s; put bob 70; wait 1s; isolate s2; wait 4s; put ann 60; delete bob; wait 4s');
   expect(caption()).toBe('2 of 3 stores · a majority');
   await run('destroy s1; destroy s3; wait 5s');

@@ -1,7 +1,7 @@
 // Builds the model for the unsafe recovery screen: what each Region will lose, and how its surviving replica fell behind.
 
 import { t } from '../../../language/translate.ts';
-import { endsOf } from '../../../projections/pictures/cluster/rows.ts';
+import { endsOf } from '../../../projections/pictures/cluster/ranges.ts';
 import {
   forecastRecovery,
   plainWritesOf,

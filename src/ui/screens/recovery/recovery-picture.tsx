@@ -105,7 +105,6 @@ function Survivors({ model, isRecovered }: Omit<PictureProps, 'onShow'>): ReactN
       {...focus}
       world={withLostDisks(keepWorld(source.world), disks)}
       at={at}
-      region={null}
       cast="stores"
       detail="plain"
       hasMessages={false}

@@ -9,15 +9,12 @@ import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
 import { overviewOn } from '../../../projections/pictures/cluster/topics/topic.ts';
 import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shows-traffic.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { hasManyRegions } from '../../../projections/topics/cluster/selectors.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { clusterFor } from '../../../scenes/scene-picture.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { unitOf } from '../../actions/lesson/present-layout.ts';
 import { useSize } from '../../components/use-size.ts';
-import { regionShown } from '../../state/cluster/world-queries.ts';
-import { needsColumns } from '../../state/view/regions-shown.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
 import type { PictureOptions } from '../../views/cluster/picture-options.ts';
 import { useTraffic } from '../../views/cluster/use-traffic.ts';
@@ -39,11 +36,9 @@ function optionsOf(scene: Scene, world: World): PictureOptions {
   const named = topicOf(clusterFor(scene, scene.script.at(-1)));
   const topic = named ?? (showsTraffic(world) && !isBank ? topicOf('load') : undefined);
   return {
-    region: needsColumns(world) ? null : regionShown(world, null),
     topic,
     // Draw the clients if their cards have something to show: a transfer's steps, or request rates.
     cast: isBank || topic?.name === 'load' ? 'clients' : visibleNodesOf(world),
-    detail: hasManyRegions(world) ? 'usual' : 'plain',
     keys,
     favorsLeaders: isBank,
     marksNews: false,
@@ -61,7 +56,7 @@ export function ReplayPicture({ scene, frame, at, last }: ReplayPictureProps): R
       unitOf({ width: innerWidth, height: innerHeight }),
       innerWidth < innerHeight ? size.width / PORTRAIT_WIDTH : 0,
     );
-    const base = overviewOf(last, last.at, options.region, options.cast);
+    const base = overviewOf(last, last.at, options.cast);
     const overview = overviewOn((traffic ?? options).topic, last, base);
     const box = { width: size.width / unit, height: size.height / unit };
     return unit * scaleIn(box, overview, options, traffic);

@@ -1,8 +1,7 @@
 // Tests what the labels in the “What if” view say about the alternative history.
 
 import { expect, test } from 'vitest';
-import { openRowsOf } from '../../../projections/pictures/cluster/cards.ts';
-import { replicaTableOf } from '../../../projections/pictures/cluster/rows.ts';
+import { cardsOf } from '../../../projections/pictures/cluster/cards.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { QUIET_PD } from '../../../storm/run/quiet-pd.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
@@ -15,11 +14,8 @@ async function after(lines: string): Promise<World> {
 }
 
 function differenceTags(world: World, beside: World): Map<string, string | null> {
-  const open = replicaTableOf(world).rows.map(({ startKey }) => startKey);
-  const { cards } = openRowsOf(world, world.at, {
-    open,
-    tiles: 4,
-    cells: 3,
+  const { cards } = cardsOf(world, world.at, {
+    capacityOf: () => ({ tiles: 4, cells: 3 }),
     chosen: [],
     inUse: [],
     detail: 'plain',
@@ -34,7 +30,7 @@ test('a kill tags the dead store and the new leader, and equal histories have no
   expect(differenceTags(calm, await after('put ann 1')).size).toBe(0);
 });
 
-test('a key that only one history has is named in both, and its row opens first', async () => {
+test('a key that only one history has is named in both, and its range opens first', async () => {
   const without = await after('split m; wait 2s');
   const written = await after('split m; wait 2s; put zoe 5');
   expect([...differenceTags(without, written).values()].filter(Boolean)).toEqual([

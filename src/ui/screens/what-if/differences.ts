@@ -13,7 +13,11 @@ import type { CardModel } from '../../../projections/pictures/cluster/cards.ts';
 import { clipBytes } from '../../../projections/pictures/cluster/entry-label.ts';
 import type { ReplicaKey, ListedKey } from '../../../projections/pictures/cluster/parts.ts';
 import { replicaKey } from '../../../projections/pictures/cluster/replica-keys.ts';
-import { replicasOn, rowAt, replicaTableOf } from '../../../projections/pictures/cluster/rows.ts';
+import {
+  replicasOn,
+  rangeAt,
+  replicaTableOf,
+} from '../../../projections/pictures/cluster/ranges.ts';
 import { roleOf } from '../../../projections/topics/raft/replica-status.ts';
 import { roleLabel } from '../../../projections/topics/raft/replica-words.ts';
 import { series } from '../../../projections/state/format.ts';
@@ -44,10 +48,10 @@ export function historyDiffOf(world: World, beside: World): HistoryDiff {
   const keys = pairs
     .filter(({ yours, other }) => yours.value !== other.value || yours.locked !== other.locked)
     .map(({ yours: { space, key } }) => ({ space, key, bound: boundOf(space, key) }));
-  const { rows } = replicaTableOf(world);
+  const { ranges } = replicaTableOf(world);
   const regions = [
-    ...keys.flatMap(({ bound }) => rows[rowAt(rows, bound)] ?? []),
-    ...rows.filter(
+    ...keys.flatMap(({ bound }) => ranges[rangeAt(ranges, bound)] ?? []),
+    ...ranges.filter(
       ({ region }) => leaderOf(world, region)?.store !== leaderOf(beside, region)?.store,
     ),
   ].map(({ region }) => region);
@@ -94,8 +98,8 @@ function nodeFacts(world: World, node: NodeId): string[] {
 
 /** Matches replicas by key range, because the same Region may have different ids in the two histories. */
 function replicaAt(world: World, store: NodeId, bound: Bytes): Replica | undefined {
-  const { rows, replicas } = replicaTableOf(world);
-  return replicas.get(store)?.[rowAt(rows, bound)];
+  const { ranges, replicas } = replicaTableOf(world);
+  return replicas.get(store)?.[rangeAt(ranges, bound)];
 }
 
 function roleDifference(

@@ -9,11 +9,8 @@ import type { CardModel } from '../../../projections/pictures/cluster/cards.ts';
 import { capital } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
-import { regionShown } from '../../state/cluster/world-queries.ts';
-import { needsColumns } from '../../state/view/regions-shown.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
-import { tileIds } from '../../views/cluster/layout/glide.ts';
-import { idOf } from '../../views/cluster/layout/layout.ts';
+import { idOf, tileIds } from '../../views/cluster/layout/layout.ts';
 import type { Tag, Tags } from '../../views/cluster/parts/tags.tsx';
 import type { PictureOptions } from '../../views/cluster/picture-options.ts';
 import { historyDiffOf, differencesOf, type HistoryDiff } from './differences.ts';
@@ -64,7 +61,6 @@ export function HistoryPicture(props: Props): ReactNode {
       <DetachedPicture
         world={world}
         at={props.at}
-        region={needsColumns(world) ? null : regionShown(world, null)}
         cast={props.cast}
         detail="plain"
         keys={keys}

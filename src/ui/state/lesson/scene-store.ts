@@ -237,3 +237,7 @@ export function highlightShown(state: SceneState): readonly string[] {
   const isShown = phase === 'standing' && !touched && !(asking && step?.answer !== null);
   return (isShown ? step?.highlight : undefined) ?? NONE;
 }
+
+/** Checks whether the lesson still has a question ahead. The picture then hides spoilers, such as which writes are doomed. */
+export const hasQuestionAhead = ({ scene, steps }: SceneState): boolean =>
+  scene?.script.slice(steps.length).some(({ ask }) => ask !== null) ?? false;

@@ -4,13 +4,11 @@
 import { createContext, useContext } from 'react';
 import type { StoreApi, UseBoundStore } from 'zustand';
 import type { World } from '../../../projections/state/world.ts';
-import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import type { Micros } from '../../../tikv/ids.ts';
 
 export interface Detached {
   readonly world: World;
   readonly at: Micros;
-  /** Expands a Region's row in this picture. */
-  readonly openRow: (region: RegionId) => void;
 }
 
 export const DetachedContext = createContext<Detached | null>(null);

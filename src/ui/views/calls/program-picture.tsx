@@ -156,7 +156,6 @@ export function ProgramPicture(): ReactNode {
         {...(!isRealTime && { arrows })}
         hasMessages={!isRealTime}
         favorsLeaders={isInScene}
-        hasLogMarks={!isInScene}
       />
     </div>
   );

@@ -1,44 +1,40 @@
-// Draws the cluster, or one Region, with a row per key range and a column per store. It reads an overview of all rows,
-// picks the rows to open (the others collapse into stripes), plans their positions, and then lays out the open rows'
-// replicas (cards) and keys (tiles).
+// Draws the cluster. It reads an overview, plans the positions of the stores and key ranges, and then reads as much of each
+// replica as its card has room for. The shape is a grid, or a ring for beginners while there is one Region.
 
-import { memo, useMemo, useRef, useState, type ReactNode, type SyntheticEvent } from 'react';
-import type { Bytes } from '../../../base/bytes.ts';
-import { openRowsOf } from '../../../projections/pictures/cluster/cards.ts';
-import { favoringLeaders, withEmphasis } from '../../../projections/pictures/cluster/emphasis.ts';
-import { rowAt } from '../../../projections/pictures/cluster/rows.ts';
-import { storesOverview } from '../../../projections/pictures/cluster/stores-overview.ts';
-import { overviewOn, rowsOn } from '../../../projections/pictures/cluster/topics/topic.ts';
+import { memo, useMemo, useRef, useState, type ReactNode } from 'react';
+import { cardsOf } from '../../../projections/pictures/cluster/cards.ts';
+import { withEmphasis } from '../../../projections/pictures/cluster/emphasis.ts';
+import type { KeyRange } from '../../../projections/pictures/cluster/ranges.ts';
+import {
+  storesOverview,
+  type Overview,
+} from '../../../projections/pictures/cluster/stores-overview.ts';
+import { cardsOn, overviewOn } from '../../../projections/pictures/cluster/topics/topic.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { RegionId } from '../../../tikv/ids.ts';
 import type { Size } from '../../components/use-size.ts';
 import { px } from '../../drawing/place.ts';
 import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { ClusterDrawing } from './cluster-drawing.tsx';
-import { layoutCards, sharedSpace } from './layout/cards-layout.ts';
-import { isAboutRequests, planColumns, rowsThatFit } from './layout/columns-layout.ts';
-import { isNarrow } from './layout/layout.ts';
-import { planRing } from './layout/ring-layout.ts';
+import type { PicturePlan } from './layout/layout.ts';
 import type { PictureOptions } from './picture-options.ts';
-import { useAttention, useOpenRows } from './use-attention.ts';
+import type { Opening, PictureShape } from './picture-shape.ts';
+import { planRing } from './ring/ring-layout.ts';
+import { RING } from './ring/ring-stores.tsx';
+import { useAttention, type Attention } from './use-attention.ts';
 import { useExtras } from './use-extras.ts';
-import { useTools } from './use-tools.ts';
-import { useIsBusy, useTraffic } from './use-traffic.ts';
+import { useGlide } from './use-glide.ts';
 import { useTableKeys } from './use-table-keys.ts';
+import { useTools } from './use-tools.ts';
+import { useWantedColumns } from './use-wanted-columns.ts';
+import { useIsBusy, useTraffic, type TrafficParts } from './use-traffic.ts';
 
 /** With more Regions than this, the cards update at the side panels' slower rate instead of on every frame. */
 const isLarge = ({ regions }: World): boolean => Object.keys(regions).length > 16;
 
-/** With more rows than this, collapse all but those that the lesson discusses, so that they are easy to find. */
-const LESSON_ROWS_MAX = 3;
-
-// Untranslated: this is a selector.
-const IN_ROWS = '.replica-card, .row-name';
-
 export const ClusterPicture = memo(function ClusterPicture(
   props: PictureOptions & Size,
 ): ReactNode {
-  const { width, height, region, cast, favorsLeaders, hasCorner, canSteer } = props;
+  const { width, height, cast, clients, favorsLeaders, hasCorner, canSteer, prefersRing } = props;
   // Under load, `traffic` is a module that draws rates instead of keys. `extras` and `tools` are null until they load.
   const traffic = useTraffic(props);
   const { topic } = traffic ?? props;
@@ -49,134 +45,147 @@ export const ClusterPicture = memo(function ClusterPicture(
   const isThrottled = useModel(isLarge) || isBusy;
   const extras = useExtras();
   const tools = useTools();
-  const baseOverview = usePacedModel(
+  const overview = usePacedModel(
     isThrottled,
-    (world, now) =>
-      overviewOn(
-        topic,
-        world,
-        extras?.overviewOf(world, now, region, cast) ?? storesOverview(world, now, region),
-      ),
-    [extras, region, cast, topic],
+    (world, now) => {
+      const usual = extras?.overviewOf(world, now, cast) ?? storesOverview(world, now);
+      return { ...overviewOn(topic, world, usual), ...(clients && { clients }) };
+    },
+    [extras, cast, topic, clients],
   );
-  const { clients } = props;
-  const overview = useMemo(
-    () => ({
-      ...(favorsLeaders ? favoringLeaders(baseOverview) : baseOverview),
-      ...(clients && { clients }),
-    }),
-    [baseOverview, clients, favorsLeaders],
-  );
-  const { rows, inUse } = overview;
-  // `attention` holds the keys and Regions that are selected or highlighted. `isTaught` means a lesson names a Region.
   const attention = useAttention(props.keys, topic);
-  const keyboard = useTableKeys(element, rows);
-  const [zoom, setZoom] = useState({ top: 0, share: 1 });
-  const from = Math.round(zoom.top * rows.length);
-  const to = Math.min(rows.length, Math.round((zoom.top + zoom.share) * rows.length));
-  const [isHovered, setHovered] = useState(false);
-  const zoomedRows = rows.slice(from, to);
-  const startKeysOf = (regions: readonly RegionId[], among = rows): Bytes[] =>
-    regions.flatMap((id) => among.filter((row) => row.region === id).map((row) => row.startKey));
-  // The start keys of the rows to open first: the one with keyboard focus, then those in the props or in `attention`.
-  const wantedRows = [
-    ...[keyboard.row ?? [], startKeysOf(props.regions ?? []), attention.keys]
-      .flat()
-      .flatMap((encodedKey) => rows[rowAt(rows, encodedKey)]?.startKey ?? []),
-    ...startKeysOf(attention.regions),
-  ];
-  const opensOnlyWanted =
-    wantedRows.length > 0 &&
-    (props.isExcerpt ? rows.length > 2 : attention.isTaught && rows.length > LESSON_ROWS_MAX);
-  // Prefer collapsed rows (stripes) if they have room for labels, because they are then as informative as full cards.
-  const hasRoomForLabels =
-    topic?.name === 'stores' && !isNarrow(width) && height >= 180 + 20 * rows.length;
-  const prefersStripes = hasRoomForLabels && rows.length > 2 * LESSON_ROWS_MAX;
-  const spreadZones = extras?.spreadZones;
-  const size = useMemo(
-    () => ({ width, height, detail, spreadZones, hasCorner, canSteer }),
-    [width, height, detail, spreadZones, hasCorner, canSteer],
-  );
-  const maxOpen =
-    traffic?.rowsThatFit(overview, size, new Set(wantedRows).size) ??
-    Math.min(
-      rowsThatFit(overview, size),
-      opensOnlyWanted || prefersStripes ? new Set(wantedRows).size : Infinity,
+  const keyboard = useTableKeys(element, overview.ranges);
+  const { wanted, openColumn } = useWantedColumns(overview, props, attention, keyboard.range);
+  const [zoom, setZoom] = useState({ start: 0, share: 1 });
+  const count = overview.ranges.length;
+  const from = Math.round(zoom.start * count);
+  const to = Math.min(count, Math.round((zoom.start + zoom.share) * count));
+  const planned = useMemo(() => {
+    const size = { width, height, detail, hasCorner, canSteer };
+    const ring = prefersRing && !traffic ? planRing(overview, size) : null;
+    if (ring !== null) return { plan: ring, shape: RING, open: [] };
+    if (extras === null) return null;
+    const ranges = overview.ranges.filter(
+      ({ startKey }, i) => (i >= from && i < to) || startKey === wanted.opened,
     );
-  // Any room that is left goes first to the `eventful` Regions, in which something is happening.
-  const openStartKeys = useOpenRows({
-    rows: zoomedRows.map(({ startKey }) => startKey),
-    maxOpen,
-    chosen: wantedRows,
-    eventful: startKeysOf(overview.eventful.slice(0, maxOpen), zoomedRows),
-    isFrozen: isHovered || keyboard.row !== null,
-  });
-  const plan = useMemo(() => {
-    const drawnRows = overview.rows.filter(
-      (row, i) => (i >= from && i < to) || openStartKeys.includes(row.startKey),
-    );
-    if (traffic) return traffic.planTraffic(overview, size, drawnRows, openStartKeys);
-    const ring = isAboutRequests(overview) ? null : planRing(overview, size);
-    return ring ?? planColumns(overview, size, drawnRows, openStartKeys);
-  }, [overview, size, traffic, openStartKeys, from, to]);
-  const cardCapacity = sharedSpace(plan);
-  const maxTiles = Math.max(cardCapacity.tiles, props.leastTiles ?? 0);
-  const tiles = Math.min(maxTiles, (props.isExcerpt && props.keys?.length) || Infinity);
-  // By default, the `plain` picture does not highlight new values, as beginners never saw the initial writes.
-  const { marksNews = detail !== 'plain', hidesDoom = false, isBare = false } = props;
-  const cardOptions = {
-    ...cardCapacity,
-    tiles,
-    ...(traffic && { tiles: 0, cells: 0 }),
-    marksNews,
-    hidesDoom,
-    isBare,
-    open: openStartKeys,
+    const options = { ranges, wanted, favorsKeys: favorsLeaders, planActors: traffic?.planActors };
+    const plan = extras.planGrid(overview, size, options);
+    return { plan, shape: extras.GRID, open: plan.open };
+  }, [
+    overview,
+    width,
+    height,
     detail,
-    inUse,
-    chosen: attention.keys,
-  };
-  const openRows = usePacedModel(
-    isThrottled,
-    (world, now) => rowsOn(topic, world, now, openRowsOf(world, now, cardOptions)),
-    [topic, ...Object.values(cardOptions)],
-  );
-  const layout = useMemo(
-    () => layoutCards(plan, favorsLeaders ? withEmphasis(openRows) : openRows),
-    [plan, openRows, favorsLeaders],
-  );
-  const onPointerOver = ({ target }: SyntheticEvent): void =>
-    setHovered(target instanceof Element && target.closest(IN_ROWS) !== null);
+    hasCorner,
+    canSteer,
+    prefersRing,
+    favorsLeaders,
+    traffic,
+    extras,
+    wanted,
+    from,
+    to,
+  ]);
   return (
     <>
       {tools && (
-        <tools.KeyZoom picture={element} count={rows.length} range={[from, to]} onZoom={setZoom} />
+        <tools.KeyZoom picture={element} count={count} range={[from, to]} onZoom={setZoom} />
       )}
       <div
         ref={element}
         className="cluster-scroll"
         style={{ height: px(height) }}
-        data-x={plan.width > width || undefined}
-        data-y={plan.height > height || undefined}
+        data-y={(planned !== null && planned.plan.height > height) || undefined}
         onKeyDown={keyboard.onKeyDown}
         onBlur={({ currentTarget, relatedTarget }) =>
           currentTarget.contains(relatedTarget) || keyboard.leave()
         }
         onPointerDown={keyboard.leave}
-        onPointerOver={onPointerOver}
-        onPointerLeave={() => setHovered(false)}
       >
-        <ClusterDrawing
-          overview={overview}
-          rows={openRows.rows}
-          layout={layout}
-          setting={`${width} ${height} ${source.history} ${to - from < rows.length && from}`}
-          pointedAt={attention.regions}
-          options={props}
-          traffic={traffic}
-          isBusy={isBusy}
-        />
+        {planned && (
+          <PlannedPicture
+            {...planned}
+            overview={overview}
+            setting={`${width} ${height} ${source.history} ${to - from < count && from}`}
+            attention={attention}
+            openColumn={openColumn}
+            options={props}
+            traffic={traffic}
+            isBusy={isBusy}
+            isThrottled={isThrottled}
+          />
+        )}
       </div>
     </>
   );
 });
+
+interface PlannedProps extends Pick<Opening, 'open' | 'openColumn'> {
+  readonly plan: PicturePlan;
+  readonly shape: PictureShape;
+  readonly overview: Overview;
+  /** Identifies the size, history and zoom. When it changes, the picture jumps instead of gliding. */
+  readonly setting: string;
+  readonly attention: Attention;
+  readonly options: PictureOptions;
+  readonly traffic: TrafficParts | null;
+  readonly isBusy: boolean;
+  readonly isThrottled: boolean;
+}
+
+/** Fills the plan's current frame with cards. */
+function PlannedPicture(props: PlannedProps): ReactNode {
+  const { shape, overview, attention, options, traffic, open, openColumn } = props;
+  const { leastTiles = 0, favorsLeaders, hidesDoom = false, isBare = false } = options;
+  const { topic } = traffic ?? options;
+  const plan = useGlide(props.plan, props.setting);
+  const { detail } = plan;
+  // By default, the `plain` picture does not highlight new values, as beginners never saw the initial writes.
+  const { marksNews = detail !== 'plain' } = options;
+  const mostTiles = (options.isExcerpt && options.keys?.length) || Infinity;
+  const capacities = useMemo(
+    () => new Map(plan.ranges.map((range) => [range.startKey, shape.capacityOf(plan, range)])),
+    [plan, shape],
+  );
+  const cardOptions = {
+    marksNews,
+    hidesDoom,
+    isBare,
+    detail,
+    inUse: overview.inUse,
+    chosen: attention.keys,
+  };
+  const model = usePacedModel(
+    props.isThrottled,
+    (world, now) => {
+      const capacityOf = ({ startKey }: KeyRange) => {
+        const usual = capacities.get(startKey) ?? null;
+        if (usual === null || usual.tiles === 0) return usual;
+        return {
+          ...usual,
+          tiles: Math.min(mostTiles, Math.max(usual.tiles, plan.shape === 'ring' ? leastTiles : 0)),
+        };
+      };
+      const cards = cardsOn(topic, world, now, cardsOf(world, now, { ...cardOptions, capacityOf }));
+      return favorsLeaders ? withEmphasis(cards) : cards;
+    },
+    [topic, capacities, mostTiles, leastTiles, favorsLeaders, ...Object.values(cardOptions)],
+  );
+  const layout = useMemo(() => shape.layOut(plan, model), [shape, plan, model]);
+  const opening = useMemo(
+    () => ({ open, openColumn, pointedAt: attention.regions }),
+    [open, openColumn, attention.regions],
+  );
+  return (
+    <ClusterDrawing
+      overview={overview}
+      layout={layout}
+      shape={shape}
+      opening={opening}
+      options={options}
+      traffic={traffic}
+      isBusy={props.isBusy}
+      isGliding={plan !== props.plan}
+    />
+  );
+}

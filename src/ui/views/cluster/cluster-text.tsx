@@ -1,4 +1,4 @@
-// A printable version of the cluster picture: a table with a row per Region and a column per store, plus a line for each
+// A printable version of the cluster picture: a table with a row per Region and a column per store, to suit an upright page, plus a line for each
 // client and faulty link.
 
 import type { ReactNode } from 'react';
@@ -6,12 +6,12 @@ import { bytesOf } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import { hasManyRegions } from '../../../projections/topics/cluster/selectors.ts';
 import {
-  openRowsOf,
+  cardsOf,
   type CardModel,
-  type OpenRow,
+  type DrawnRange,
 } from '../../../projections/pictures/cluster/cards.ts';
 import { overviewOf, type Overview } from '../../../projections/pictures/cluster/overview.ts';
-import { rowNames } from '../../../projections/pictures/cluster/rows.ts';
+import { rangeNames } from '../../../projections/pictures/cluster/ranges.ts';
 import {
   actorLines,
   linkLines,
@@ -20,7 +20,7 @@ import {
 } from '../../../projections/pictures/cluster/picture-text.ts';
 import { tileLine } from '../../../projections/pictures/cluster/tile-words.ts';
 import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
-import { overviewOn, rowsOn } from '../../../projections/pictures/cluster/topics/topic.ts';
+import { overviewOn, cardsOn } from '../../../projections/pictures/cluster/topics/topic.ts';
 import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shows-traffic.ts';
 import { TRAFFIC } from '../../../projections/pictures/cluster/traffic/traffic-topic.ts';
 import { trafficText } from '../../../projections/pictures/cluster/traffic/traffic-words.ts';
@@ -30,7 +30,7 @@ import { resolveView } from '../../../projections/pictures/views/names.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import type { TextProps } from '../../drawing/view-props.ts';
 
-/** With more rows than this, a cell shows only its role, so that the table fits on a page. */
+/** With more ranges than this, a cell shows only its role, so that the table fits on a page. */
 const MOST_WITH_KEYS = 4;
 const KEYS_SHOWN = 4;
 const ENTRIES_SHOWN = 3;
@@ -44,26 +44,24 @@ export function ClusterText({ question: { world, picture }, scene }: TextProps):
   const chosen =
     topic?.keys?.(world) ?? scene.cluster.accounts.map((key) => boundOf('txn', bytesOf(key)));
   const isAboutRaft = !topic && !view.isPlain && chosen.length === 0 && !hasManyRegions(world);
-  const overview = overviewOn(topic, world, overviewOf(world, world.at, null, 'clients'));
-  const tiles = hasRates ? 0 : overview.rows.length > MOST_WITH_KEYS ? chosen.length : KEYS_SHOWN;
-  const usualRows = openRowsOf(world, world.at, {
-    open: overview.rows.map(({ startKey }) => startKey),
-    tiles,
-    cells: isAboutRaft ? ENTRIES_SHOWN : 0,
+  const overview = overviewOn(topic, world, overviewOf(world, world.at, 'clients'));
+  const tiles = hasRates ? 0 : overview.ranges.length > MOST_WITH_KEYS ? chosen.length : KEYS_SHOWN;
+  const usualCards = cardsOf(world, world.at, {
+    capacityOf: () => ({ tiles, cells: isAboutRaft ? ENTRIES_SHOWN : 0 }),
     chosen,
     inUse: overview.inUse,
     detail: 'plain',
   });
-  const { rows, cards } = rowsOn(topic, world, world.at, usualRows);
-  const hasNames = !isAboutRaft || rows.length > 1;
+  const { ranges, cards } = cardsOn(topic, world, world.at, usualCards);
+  const hasNames = !isAboutRaft || ranges.length > 1;
   const hasDashes = cards.some((card) => logLines(world, card).some(({ isOpen }) => isOpen));
-  const cell = (store: string, row: OpenRow): ReactNode => {
+  const cell = (store: string, range: DrawnRange): ReactNode => {
     const card = cards.find(
-      (each) => each.store === store && each.parts.some((part) => part.row === row.startKey),
+      (each) => each.store === store && each.parts.some((part) => part.range === range.startKey),
     );
     return (
       <td key={store} data-look={card?.status}>
-        {card && <Replica world={world} card={card} row={row} hasTerm={isAboutRaft} />}
+        {card && <Replica world={world} card={card} range={range} hasTerm={isAboutRaft} />}
       </td>
     );
   };
@@ -72,15 +70,15 @@ export function ClusterText({ question: { world, picture }, scene }: TextProps):
       <table>
         <Heads {...overview} hasNames={hasNames} />
         <tbody>
-          {rows.map((row) => (
-            <tr key={row.startKey}>
+          {ranges.map((range) => (
+            <tr key={range.startKey}>
               {hasNames && (
                 <th scope="row">
-                  <p>{rowNames(row)[0]}</p>
-                  <p>{rowSummary(row, overview, tiles > 0)}</p>
+                  <p>{rangeNames(range)[0]}</p>
+                  <p>{rangeSummary(range, overview, tiles > 0)}</p>
                 </th>
               )}
-              {overview.groups.flatMap(({ stores }) => stores.map((store) => cell(store, row)))}
+              {overview.groups.flatMap(({ stores }) => stores.map((store) => cell(store, range)))}
             </tr>
           ))}
         </tbody>
@@ -98,16 +96,15 @@ const paragraphs = (lines: readonly string[]): ReactNode =>
 interface ReplicaProps {
   readonly world: World;
   readonly card: CardModel;
-  readonly row: OpenRow;
+  readonly range: DrawnRange;
   readonly hasTerm: boolean;
 }
 
 /** Shows a replica's log, or else its keys. After a snapshot, a replica has keys but no entries. */
-function Replica({ world, card, row, hasTerm }: ReplicaProps): ReactNode {
-  const replica = world.replicas[card.store]?.[card.region];
-  const term = (card.status === 'down' ? replica?.disk : replica)?.term ?? 0;
+function Replica({ world, card, range, hasTerm }: ReplicaProps): ReactNode {
+  const { term } = card;
   const log = logLines(world, card);
-  const tiles = card.parts.find((part) => part.row === row.startKey)?.tiles ?? [];
+  const tiles = card.parts.find((part) => part.range === range.startKey)?.tiles ?? [];
   const boxes =
     log.length > 0 ? log : tiles.map((tile) => ({ words: tileLine(tile), isOpen: false }));
   return (
@@ -126,14 +123,16 @@ function Replica({ world, card, row, hasTerm }: ReplicaProps): ReactNode {
   );
 }
 
-function rowSummary(row: OpenRow, { remarks }: Overview, hasKeys: boolean): string {
+function rangeSummary(range: DrawnRange, { remarks, topic }: Overview, hasKeys: boolean): string {
   const facts = [
-    t('Region {region}', { region: row.region }),
-    row.size && t('{count, plural, one {# key} other {# keys}}', { count: row.size.count }),
-    remarks[row.region]?.words,
+    t('Region {region}', { region: range.region }),
+    topic === 'sizes' &&
+      range.fill &&
+      t('{count, plural, one {# key} other {# keys}}', { count: range.fill.count }),
+    remarks[range.region]?.words,
     hasKeys &&
-      row.more > 0 &&
-      t('{count, plural, one {# key} other {# keys}} not shown', { count: row.more }),
+      range.more > 0 &&
+      t('{count, plural, one {# key} other {# keys}} not shown', { count: range.more }),
   ];
   return series(facts.flatMap((fact) => fact || []));
 }

@@ -1,23 +1,19 @@
-// The Cluster tab, which shows either the whole cluster or one Region. Pinned keys are shown as bank accounts.
+// The Cluster tab, which shows the whole cluster, possibly with one Region's column open. Pinned keys are shown as bank accounts.
 
 import { useMemo, type ReactNode } from 'react';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import { useInScene, tryShown, useScene } from '../../state/lesson/scene-store.ts';
-import { usePinned, useManyRegions } from '../../state/view/use-view.ts';
+import { usePinned } from '../../state/view/use-view.ts';
 import { useRegionShown } from '../../state/view/regions-shown.ts';
 import { BankFooter } from './bank-footer.tsx';
 import { BankHeader } from './bank-header.tsx';
 import { t } from '../../../language/translate.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { unfocusAction } from '../../actions/table/picture-actions.ts';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 import { useModel } from '../../state/cluster/live.ts';
-import { useViewer } from '../../state/selection/viewer-store.ts';
-import { ActionButton } from '../controls/action-button.tsx';
 import { ClusterPicture } from './cluster-picture.tsx';
-import { RegionHeader } from './region-header.tsx';
 import { useLessonOptions } from './use-lesson-options.ts';
 import type { PictureTopic } from '../../../projections/pictures/cluster/topics/topic.ts';
 import { useScreenKind } from '../../components/use-size.ts';
@@ -30,12 +26,8 @@ import { isNarrow } from './layout/layout.ts';
 export function ClusterView({ name, width, height, phone }: ViewProps): ReactNode {
   const region = useRegionShown();
   const pinned = usePinned();
-  const hasMany = useManyRegions();
   const lesson = useLessonOptions();
   const topicOptions = useTopicOptions();
-  // With only one Region, omit the title on a phone to save space. Also omit it in the first lessons, which have not
-  // introduced the word “Region” yet.
-  const hasTitle = hasMany || (!phone && lesson.cast !== 'clients');
   const showsAllRegions = name === 'weave';
   const isInScene = useInScene();
   const isBank = pinned.length > 0 && topicOptions.topic === undefined;
@@ -43,10 +35,9 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   const bankFooterHeight = phone ? 44 : 72;
   const footerHeight = isBank ? bankFooterHeight : 0;
   const hasCorner =
-    showsAllRegions && !isBank && !topicOptions.topic?.heading && !phone && !isNarrow(width);
+    !isBank && !lesson.prefersRing && !topicOptions.topic?.heading && !phone && !isNarrow(width);
   const options: PictureOptions = {
     region: showsAllRegions ? null : region,
-    detail: 'usual',
     keys,
     hasCorner,
     canSteer: true,
@@ -60,15 +51,13 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   ) : (
     <ClusterHeader phone={phone} isInCorner={hasCorner} hasTraffic={hasTraffic} />
   );
-  const usualHead = showsAllRegions
-    ? !lesson.hidesRegion && clusterHead
-    : hasTitle && <RegionHeader />;
+  // The first lessons have no title, because they have not introduced the word “Region” yet.
+  const usualHead =
+    (topicOptions.topic?.heading || !(lesson.hidesRegion || lesson.prefersRing)) && clusterHead;
   const bankHead = !isInScene && <BankHeader keys={pinned} phone={phone} />;
-  // Use the same element for the whole cluster and for a single Region, so that the cards animate between the two
-  // layouts.
   return (
     <>
-      {isBank && (showsAllRegions || !hasMany) ? bankHead : usualHead}
+      {isBank ? bankHead : usualHead}
       <ClusterPicture width={width} height={height - footerHeight} {...options} />
       {isBank && <BankFooter keys={pinned} height={footerHeight} />}
     </>
@@ -99,14 +88,12 @@ interface Props {
   readonly hasTraffic: boolean;
 }
 
-/** The title above the whole-cluster picture. */
+/** The title above the picture. */
 function ClusterHeader({ phone, isInCorner, hasTraffic }: Props): ReactNode {
   const count = useModel(countRegions);
-  const focus = useViewer((viewer) => viewer.region);
-  const unfocus = focus === null ? null : unfocusAction(focus);
   const isInScene = useInScene();
   // On a phone, drop the title during a lesson or under traffic, to make room for the picture.
-  if ((isInScene || hasTraffic) && phone && unfocus === null) return null;
+  if ((isInScene || hasTraffic) && phone) return null;
   return (
     <PictureHead
       isInCorner={isInCorner}
@@ -115,10 +102,6 @@ function ClusterHeader({ phone, isInCorner, hasTraffic }: Props): ReactNode {
           {t('{count, plural, one {# Region} other {# Regions}}', { count })}
         </span>
       }
-    >
-      {unfocus === null ? undefined : (
-        <ActionButton look="plain small" hint={unfocus.title} action={unfocus} />
-      )}
-    </PictureHead>
+    />
   );
 }

@@ -1,19 +1,14 @@
-// Draws the cluster at a given moment, for a dialog. Clicks only call `onNode` or open a row; they never change the cluster.
+// Draws the cluster at a given moment, for a dialog. Clicks only call `onNode` or open a column, and never change the cluster.
 
-import { useMemo, useState, type ReactNode } from 'react';
-import type { RegionId } from '../../../tikv/ids.ts';
+import { useMemo, type ReactNode } from 'react';
 import { DetachedContext, type Detached } from '../../state/selection/detached.ts';
 import { FittedPicture, type FittedOptions } from './fitted-picture.tsx';
 
-type Props = FittedOptions & Pick<Detached, 'world' | 'at'>;
-
-export function DetachedPicture({ world, at, regions, ...options }: Props): ReactNode {
-  const [opened, openRow] = useState<RegionId | null>(null);
-  const detached = useMemo(() => ({ world, at, openRow }), [world, at]);
-  const open = useMemo(() => [opened ?? [], regions ?? []].flat(), [opened, regions]);
+export function DetachedPicture({ world, at, ...options }: FittedOptions & Detached): ReactNode {
+  const detached = useMemo(() => ({ world, at }), [world, at]);
   return (
     <DetachedContext value={detached}>
-      <FittedPicture {...options} regions={open} />
+      <FittedPicture {...options} />
     </DetachedContext>
   );
 }

@@ -6,22 +6,25 @@ import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 
-/** The number of rows visible at maximum zoom. */
-const MIN_ROWS = 24;
+/** The number of ranges visible at maximum zoom. */
+const MIN_RANGES = 16;
 
 interface Props {
   readonly picture: RefObject<HTMLElement | null>;
   readonly count: number;
-  /** The range of visible row indexes. `to` is exclusive. */
+  /** The span of visible column indexes. `to` is exclusive. */
   readonly range: readonly [from: number, to: number];
-  /** The visible range's start and size, as fractions of the total number of rows. */
-  readonly onZoom: (zoom: { top: number; share: number }) => void;
+  /** The visible span's start and size, as fractions of the total number of ranges. */
+  readonly onZoom: (zoom: { start: number; share: number }) => void;
 }
 
 export function KeyZoom({ picture, count, range: [from, to], onZoom }: Props): ReactNode {
   const behavior = useMemo(() => zoom<HTMLElement, unknown>(), []);
-  const canZoom = count > 2 * MIN_ROWS;
-  useEffect(() => void behavior.scaleExtent([1, Math.max(1, count / MIN_ROWS)]), [behavior, count]);
+  const canZoom = count > 2 * MIN_RANGES;
+  useEffect(
+    () => void behavior.scaleExtent([1, Math.max(1, count / MIN_RANGES)]),
+    [behavior, count],
+  );
   useEffect(() => {
     const element = picture.current;
     if (!canZoom || element === null) return undefined;
@@ -31,8 +34,8 @@ export function KeyZoom({ picture, count, range: [from, to], onZoom }: Props): R
       .filter((event: WheelEvent | TouchEvent) =>
         'touches' in event ? event.touches.length > 1 : event.type === 'wheel',
       )
-      .on('zoom', ({ transform: { k, y } }: D3ZoomEvent<HTMLElement, unknown>) =>
-        onZoom({ top: -y / k / element.clientHeight || 0, share: 1 / k }),
+      .on('zoom', ({ transform: { k, x } }: D3ZoomEvent<HTMLElement, unknown>) =>
+        onZoom({ start: -x / k / element.clientWidth || 0, share: 1 / k }),
       );
     const selection = select(element).call(behavior);
     return () => behavior.transform(selection.on('.zoom', null), zoomIdentity);
@@ -41,17 +44,24 @@ export function KeyZoom({ picture, count, range: [from, to], onZoom }: Props): R
   const share = (to - from) / count;
   const change = (factor: number, pages: number) => (): void => {
     if (picture.current === null) return;
-    const distance = -pages * share * picture.current.clientHeight;
+    const distance = -pages * share * picture.current.clientWidth;
     behavior.scaleBy(select(picture.current), factor);
-    behavior.translateBy(select(picture.current), 0, distance);
+    behavior.translateBy(select(picture.current), distance, 0);
   };
   return (
     <PictureHead>
       {share < 1 && (
         <>
-          <span className="picture-about">{t('Rows {from} to {to}', { from: from + 1, to })}</span>
-          <Button look="plain small" icon="up" hint={t('Earlier keys')} onClick={change(1, -0.5)} />
-          <Button look="plain small" icon="down" hint={t('Later keys')} onClick={change(1, 0.5)} />
+          <span className="picture-about">
+            {t('Columns {from} to {to}', { from: from + 1, to })}
+          </span>
+          <Button
+            look="plain small"
+            icon="left"
+            hint={t('Earlier keys')}
+            onClick={change(1, -0.5)}
+          />
+          <Button look="plain small" icon="right" hint={t('Later keys')} onClick={change(1, 0.5)} />
         </>
       )}
       <Button

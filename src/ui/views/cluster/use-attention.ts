@@ -1,6 +1,5 @@
-// Finds the keys and Regions that the user or a lesson is focused on, and opens their rows.
+// Finds the keys and Regions that the user or a lesson is focused on.
 
-import { useEffect, useMemo, useState } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import { NONE } from '../../../base/lists.ts';
 import { keySpacesOf } from '../../../projections/pictures/cluster/replica-keys.ts';
@@ -13,21 +12,12 @@ import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { highlightShown, useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer, type KeyEntity } from '../../state/selection/viewer-store.ts';
-import {
-  nextOpenRows,
-  OPEN_FOR_MS,
-  type OpenRowMap,
-  type OpenRowOptions,
-} from './layout/open-rows.ts';
 import { useDetached } from '../../state/selection/detached.ts';
-import { wallClock } from '../../clock/wall-clock.ts';
 
 export interface Attention {
   readonly regions: readonly RegionId[];
   /** Encoded keys. */
   readonly keys: readonly Bytes[];
-  /** Whether a lesson's text refers to some of these Regions. */
-  readonly isTaught: boolean;
 }
 
 export const boundOfKey = ({ space, key }: KeyEntity): Bytes => boundOf(space ?? 'txn', key);
@@ -56,20 +46,8 @@ export function useAttention(requested: readonly Bytes[] = NONE, topic?: Picture
       ];
       const inLesson = highlighted(/^region:r(\d+)$/).map(Number);
       const regions = [message?.region ?? null, region, ...inLesson];
-      return { keys, regions: regions.filter((id) => id !== null), isTaught: inLesson.length > 0 };
+      return { keys, regions: regions.filter((id) => id !== null) };
     },
     [selection, region, highlight, requested, topic],
   );
-}
-
-export function useOpenRows(options: OpenRowOptions): readonly Bytes[] {
-  const [before, setOpened] = useState<OpenRowMap>(new Map());
-  const opened = nextOpenRows(before, options);
-  if (opened !== before) setOpened(opened);
-  useEffect(() => {
-    if (![...opened.values()].includes(true)) return undefined;
-    const aged = new Map([...opened.keys()].map((row) => [row, false]));
-    return wallClock.after(OPEN_FOR_MS, () => setOpened(aged));
-  }, [opened]);
-  return useMemo(() => [...opened.keys()], [opened]);
 }

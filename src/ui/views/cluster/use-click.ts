@@ -12,6 +12,8 @@ interface Press {
   isHandled: boolean;
 }
 
+const pressedIn = ({ target, entity }: Press): Element => (target.isConnected ? target : entity);
+
 /** Returns the handlers for the picture's root. */
 export function useClick(onClick: (event: MouseEvent) => void): DOMAttributes<Element> {
   const last = useRef<Press>(null);
@@ -33,7 +35,7 @@ export function useClick(onClick: (event: MouseEvent) => void): DOMAttributes<El
     onClick(event) {
       // A click triggered by the keyboard (`detail` is 0) has no preceding pointer press.
       const press = event.detail === 0 ? null : pressAt(event);
-      if (!press?.isHandled) onClick({ ...event, target: press?.entity ?? event.target });
+      if (!press?.isHandled) onClick({ ...event, target: press ? pressedIn(press) : event.target });
     },
   };
 }

@@ -7,7 +7,5 @@ const useModule = deferredModule(() => import('./extras.ts'));
 
 export const useExtras = (): typeof Extras | null => useModule().code;
 
-export const extrasNow = (): typeof Extras | null => useModule.getState().code;
-
 /** Supplies the module directly. An embed calls this at startup, because it skips the usual deferred loading. */
 export const setExtras = (code: typeof Extras): void => useModule.setState({ code });

@@ -1,99 +1,60 @@
-// Plays the glide (animated transition) from one cluster layout to the next, driven by the page's frame loop.
+// Plays the glide (animated transition) from one plan of the cluster picture to the next, driven by the frame loop.
 
 import { useLayoutEffect, useMemo, useState } from 'react';
-import { NONE } from '../../../base/lists.ts';
-import { equalPlain } from '../../../base/plain.ts';
-import type { CardModel } from '../../../projections/pictures/cluster/cards.ts';
 import { useReducedMotion } from '../../components/use-size.ts';
 import { keepSmooth } from '../../state/cluster/frame-loop.ts';
 import { useFrame, useSession } from '../../state/cluster/live.ts';
 import { useMessageVisibility } from '../../state/cluster/message-visibility.ts';
-import type { Layout } from './layout/cards-layout.ts';
-import {
-  boxesAt,
-  type Glide,
-  GLIDE_MS,
-  glideBetween,
-  haveSameBoxes,
-  type PicturePlacement,
-  rescaled,
-} from './layout/glide.ts';
-import { idOf } from './layout/layout.ts';
+import { canGlide, GLIDE_MS, haveSameBoxes, planAt } from './layout/glide.ts';
+import type { PicturePlan } from './layout/layout.ts';
 
 interface Motion {
-  readonly to: Layout;
-  /** When this changes, as on a window resize, the picture jumps to the new layout instead of gliding. */
+  /** Where the glide began, or null at rest. */
+  readonly from: PicturePlan | null;
+  readonly to: PicturePlan;
+  /** When this changes, as on a window resize, the picture jumps to the new plan instead of gliding. */
   readonly setting: string;
-  readonly placement: PicturePlacement;
-  readonly glide: Glide | null;
   readonly startedAt: number | null;
   /** The glide's progress, from 0 to 1. */
-  readonly part: number;
-  /** The ids of the cards that are new in this layout. */
-  readonly arrived: readonly string[];
+  readonly progress: number;
 }
 
-export interface GlideFrame extends Pick<Motion, 'glide' | 'part'> {
-  readonly layout: Layout;
-  /** With reduced motion, the cards that have just appeared. */
-  readonly outlined: readonly string[];
-}
+const AT_REST = { from: null, startedAt: null, progress: 1 } as const;
 
-const FIXED: PicturePlacement = { left: 0, scale: 1 };
-const AT_REST = { glide: null, startedAt: null, part: 1, arrived: NONE } as const;
-
-/** Returns the current frame of the animation toward the layout `to`. */
-export function useGlide(
-  to: Layout,
-  setting: string,
-  isBusy: boolean,
-  placement: PicturePlacement = FIXED,
-): GlideFrame {
+/** Returns the current frame of the animation toward the plan `to`. */
+export function useGlide(to: PicturePlan, setting: string): PicturePlan {
   const isReduced = useReducedMotion();
   const isTooFast = !useMessageVisibility().messages;
   const session = useSession();
-  const [stored, setMotion] = useState<Motion>({ to, setting, placement, ...AT_REST });
+  const [stored, setMotion] = useState<Motion>({ to, setting, ...AT_REST });
   let motion = stored;
-  if (to !== stored.to) {
-    const isResized = setting !== stored.setting && equalPlain(placement, stored.placement);
-    // Under heavy load, tiles and leaders would glide constantly, so only new rows and columns are animated.
-    const isRoutine = isBusy && !stored.glide && haveSameBoxes(stored.to.plan.boxes, to.plan.boxes);
-    const jumps = isResized || isRoutine || isTooFast || session.rushes();
-    motion = { ...(jumps ? AT_REST : toward(stored, to, placement)), to, setting, placement };
+  if (setting !== stored.setting || !haveSameBoxes(stored.to.boxes, to.boxes)) {
+    const from = frameOf(stored);
+    const jumps =
+      setting !== stored.setting ||
+      isReduced ||
+      isTooFast ||
+      session.rushes() ||
+      !canGlide(from, to);
+    motion = { ...AT_REST, to, setting, ...(!jumps && { from, progress: 0 }) };
     setMotion(motion);
   }
   useFrame((_now, wallMs) => {
-    if (motion.glide !== null) setMotion((before) => advance(before, wallMs));
+    if (motion.from !== null) setMotion((before) => advance(before, wallMs));
   });
   useLayoutEffect(() => {
-    if (motion.glide !== null) keepSmooth();
+    if (motion.from !== null) keepSmooth();
   });
-  const { part, arrived } = motion;
-  const glide = isReduced ? null : motion.glide;
-  const layout = useMemo(
-    () => (glide === null ? to : { ...to, boxes: boxesAt(glide, part) }),
-    [to, glide, part],
-  );
-  return { layout, glide, part, outlined: isReduced ? arrived : NONE };
+  const { from, progress } = motion;
+  return useMemo(() => frameOf({ from, to, progress }), [from, to, progress]);
 }
 
-function toward(motion: Motion, to: Layout, placement: PicturePlacement): Motion {
-  const { to: from, glide, part } = motion;
-  if (haveSameBoxes(from.boxes, to.boxes)) return motion;
-  const boxes = glide === null ? from.boxes : boxesAt(glide, part);
-  const isNew = (card: CardModel): boolean => !from.boxes.has(idOf.card(card));
-  return {
-    ...motion,
-    glide: glideBetween({ ...from, boxes: rescaled(boxes, motion.placement, placement) }, to),
-    startedAt: null,
-    part: 0,
-    arrived: to.cards.filter(isNew).map(idOf.card),
-  };
-}
+const frameOf = ({ from, to, progress }: Pick<Motion, 'from' | 'to' | 'progress'>): PicturePlan =>
+  from === null ? to : planAt(from, to, progress);
 
 function advance(motion: Motion, wallMs: number): Motion {
-  // Advance on the first frame too, or the animation would never progress while the layout changes on every frame.
+  // Advance on the first frame too, or the animation would never progress while the plan changes on every frame.
   const startedAt = motion.startedAt ?? wallMs - 16;
-  const part = (wallMs - startedAt) / GLIDE_MS;
-  return part >= 1 ? { ...motion, ...AT_REST } : { ...motion, startedAt, part };
+  const progress = (wallMs - startedAt) / GLIDE_MS;
+  return progress >= 1 ? { ...motion, ...AT_REST } : { ...motion, startedAt, progress };
 }

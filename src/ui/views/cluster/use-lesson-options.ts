@@ -9,7 +9,6 @@ import { refusedVote } from '../../../projections/topics/raft/refused-vote.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
 import { resolveView } from '../../../projections/pictures/views/names.ts';
-import type { SceneStep } from '../../../scenes/scene-format.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';
 import { submitAnswer } from '../../actions/lesson/scene-player.ts';
 import { isQuestionShown, markedOf } from '../../actions/lesson/slide-text.ts';
@@ -17,6 +16,7 @@ import { chooseOption, usePresentation } from '../../actions/lesson/presentation
 import { useRoute } from '../../navigation/navigate.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import {
+  hasQuestionAhead,
   highlightShown,
   isChallengeOpen,
   isPremisePlaying,
@@ -28,7 +28,6 @@ import {
 } from '../../state/lesson/scene-store.ts';
 import { useManyRegions } from '../../state/view/use-view.ts';
 import type { Arrow } from './layout/lines.ts';
-import { hasQuestionAhead } from './parts/backdrop.tsx';
 import type { Tags } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
 
@@ -62,7 +61,7 @@ export function useLessonOptions(): Partial<PictureOptions> {
       canSteer: isChallengeOpen(state) && state.scene.challenge?.allow.includes('load') === true,
       detail: isPlain ? 'plain' : hasSides ? 'logs' : isAboutRaft ? 'numbers' : 'usual',
       cast: hidesPd ? 'clients' : 'all',
-      hasLogMarks: isAboutRaft || hasSides === true || state.scene.script.some(pointsAtLog),
+      prefersRing: isPlain,
       hidesRegion: !hasManyRegions && comesBefore(state.scene.id, 'region'),
       hidesDoom: hasQuestionAhead(state),
       tags,
@@ -83,9 +82,6 @@ export function useLessonOptions(): Partial<PictureOptions> {
     };
   }, [live, state, isPresented, presenterChoice, hasTools, hasManyRegions]);
 }
-
-const pointsAtLog = ({ highlight }: SceneStep): boolean =>
-  highlight.some((ref) => /^(log|entry):/.test(ref));
 
 /** Whether to draw a message while the lesson is paused. Replies and routine messages would distract from the highlight. */
 function isRelevant(state: SceneState, flight: Flight, hasManyRegions: boolean): boolean {

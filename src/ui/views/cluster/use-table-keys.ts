@@ -1,63 +1,88 @@
-// Moves focus through the table of replicas with the arrow keys. A collapsed row expands when it gets focus.
+// Moves focus through the table of replicas with the arrow keys. A column that is only a stripe opens when it gets focus.
 // Untranslated file: its strings are selectors and key names.
 
 import { least } from 'd3';
 import { useLayoutEffect, useState, type KeyboardEvent, type RefObject } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
-import type { RangeRow } from '../../../projections/pictures/cluster/rows.ts';
+import type { KeyRange } from '../../../projections/pictures/cluster/ranges.ts';
 import { hasModifier } from '../../navigation/keys.ts';
 import { clamp } from './layout/layout.ts';
 
-const FOCUSABLE = '.store-head, .row-name button, .replica-card, .key-tile';
-const ROW_STEPS: Readonly<Record<string, number>> = {
-  ArrowUp: -1,
-  ArrowDown: 1,
-  PageUp: -10,
-  PageDown: 10,
-};
+const FOCUSABLE =
+  '.store-head, .store-power, .column-head button, .replica-card, button.log-entry, .key-tile';
+const PAGE_STEPS: Readonly<Record<string, number>> = { PageUp: -10, PageDown: 10 };
 
 interface TableKeys {
-  /** The start key of the row that the arrow keys have moved to. */
-  readonly row: Bytes | null;
+  /** The start key of the stripe that the keys have moved to, which must be opened so that it can take the focus. */
+  readonly range: Bytes | null;
   readonly onKeyDown: (event: KeyboardEvent) => void;
   readonly leave: () => void;
 }
 
-const focusableIn = (row: Element | null | undefined): HTMLElement[] => [
-  ...(row?.querySelectorAll<HTMLElement>(FOCUSABLE) ?? []),
+const allIn = (parent: Element | null | undefined, selector: string): HTMLElement[] => [
+  ...(parent?.querySelectorAll<HTMLElement>(selector) ?? []),
 ];
 
 const leftOf = (element: Element): number => element.getBoundingClientRect().left;
 
 export function useTableKeys(
   picture: RefObject<HTMLElement | null>,
-  rows: readonly RangeRow[],
+  ranges: readonly KeyRange[],
 ): TableKeys {
-  const [cursor, setCursor] = useState<{ row: Bytes | null; index: number; x: number } | null>(
-    null,
-  );
+  const [stripe, setStripe] = useState<Bytes | null>(null);
+  const headOf = (startKey: Bytes | null): HTMLElement | undefined =>
+    allIn(picture.current, '[data-range]').find(({ dataset }) => dataset['range'] === startKey);
+  // The head appears only once its column has begun to widen, so wait for it.
   useLayoutEffect(() => {
-    if (cursor === null) return;
-    const row = picture.current?.querySelector(`[aria-rowindex='${cursor.index}']`);
-    least(focusableIn(row), (stop) => Math.abs(leftOf(stop) - cursor.x))?.focus();
-  }, [cursor, picture]);
+    if (stripe === null || picture.current === null) return undefined;
+    const focus = (): void => {
+      const head = allIn(picture.current, '[data-range]').find(
+        (it) => it.dataset['range'] === stripe,
+      );
+      head?.focus();
+      if (head) observer.disconnect();
+    };
+    const observer = new MutationObserver(focus);
+    observer.observe(picture.current, { childList: true, subtree: true });
+    focus();
+    return () => observer.disconnect();
+  }, [stripe, picture]);
+
+  function goToRange(place: number): void {
+    const { startKey = null } = ranges[clamp(0, place, ranges.length - 1)] ?? {};
+    const head = headOf(startKey);
+    if (head) head.focus();
+    else setStripe(startKey);
+  }
+
   const onKeyDown = (event: KeyboardEvent): void => {
     const { target, key, shiftKey } = event;
-    if (!(target instanceof Element) || hasModifier(event.nativeEvent)) return;
+    if (!(target instanceof HTMLElement || target instanceof SVGElement)) return;
+    if (hasModifier(event.nativeEvent)) return;
     const row = target.closest('[role=row]');
-    const cells = focusableIn(row);
+    const cells = allIn(row, FOCUSABLE);
     const at = cells.findIndex((stop) => stop === target);
     const sideways = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: cells.length - 1 }[key];
-    const step = ROW_STEPS[key];
+    const rowStep = { ArrowUp: -1, ArrowDown: 1 }[key];
+    const ownHead = target.closest('.column-head');
+    const ownRange = allIn(ownHead, '[data-range]')[0]?.dataset['range'];
+    const place = ranges.findIndex(({ startKey }) => startKey === ownRange);
+    const leavesHead =
+      place >= 0 && sideways !== undefined && !ownHead?.contains(cells[sideways] ?? null);
+    const rangeStep = { ArrowLeft: -1, ArrowRight: 1, Home: -Infinity, End: Infinity }[key];
     if ((key === 'Enter' || key === ' ') && target.matches('.replica-card, g'))
       target.dispatchEvent(new MouseEvent('click', { bubbles: true, shiftKey }));
-    else if (at >= 0 && sideways !== undefined) cells[sideways]?.focus();
-    else if (at >= 0 && step !== undefined) {
-      const index = clamp(1, Number(row?.getAttribute('aria-rowindex')) + step, rows.length + 1);
-      setCursor({ row: rows[index - 2]?.startKey ?? null, index, x: leftOf(target) });
+    else if (at < 0) return;
+    else if (leavesHead) goToRange(place + (rangeStep ?? 0));
+    else if (key in PAGE_STEPS) goToRange(Math.max(0, place) + (PAGE_STEPS[key] ?? 0));
+    else if (sideways !== undefined) cells[sideways]?.focus();
+    else if (rowStep !== undefined) {
+      const rows = allIn(picture.current, '[role=row]');
+      const next = rows[rows.findIndex((it) => it === row) + rowStep];
+      least(allIn(next, FOCUSABLE), (stop) => Math.abs(leftOf(stop) - leftOf(target)))?.focus();
     } else return;
     event.preventDefault();
     event.stopPropagation();
   };
-  return { row: cursor?.row ?? null, onKeyDown, leave: () => setCursor(null) };
+  return { range: stripe, onKeyDown, leave: () => setStripe(null) };
 }

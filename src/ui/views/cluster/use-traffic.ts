@@ -24,7 +24,7 @@ const loadParts = lazyModule(async () =>
  * bank, an external program and lesson topics other than `load` always show keys.
  */
 export function useTraffic(options: PictureOptions): TrafficParts | null {
-  const { region, topic, clients, favorsLeaders, keepsTiles } = options;
+  const { region = null, topic, clients, favorsLeaders, keepsTiles } = options;
   const prefersRates = useModel(showsTraffic) && !clients && !favorsLeaders && !keepsTiles;
   const isNeeded = region === null && (topic ? topic.name === 'load' : prefersRates);
   useLayoutEffect(() => void (isNeeded && loadParts()), [isNeeded]);

@@ -6,6 +6,7 @@ import { pairs, range } from 'd3';
 import type { Size } from '../../components/use-size.ts';
 import {
   around,
+  boundingBox,
   centreOf,
   grown,
   overlaps,
@@ -15,11 +16,10 @@ import {
   type Segment,
 } from '../../drawing/geometry.ts';
 import { beside, either, inside, Placer, type Positions } from '../../drawing/placer.ts';
-import { boundingBox } from '../cluster/layout/glide.ts';
 import { selectorOf } from './mark-places.ts';
 
 const CONTROLS = 'input, select, [role="slider"], [role="switch"]';
-const LINES = '.wire > path:first-child, .cluster-tear, .figure-arrow > line';
+const LINES = '.wire > path:first-child, .cluster-tear, .grid-tear, .figure-arrow > line';
 const SHAPES = '[data-names]:not(g), .store-card, .figure-tile, .key-tile, button';
 /** The space between the action button and its target, in pixels. */
 const GAP = 8;

@@ -10,7 +10,7 @@ import {
   type MapEntry,
   type MapKey,
 } from '../../../projections/topics/pd/ordered-map.ts';
-import { endsOf } from '../../../projections/pictures/cluster/rows.ts';
+import { endsOf } from '../../../projections/pictures/cluster/ranges.ts';
 import { rangeName } from '../../../projections/topics/cluster/region-map.ts';
 import type {
   ClientCacheEntry,

@@ -16,7 +16,7 @@ import {
   type KeyPlacement,
   type ScanRange,
 } from '../../../projections/topics/pd/placement.ts';
-import { rowNames } from '../../../projections/pictures/cluster/rows.ts';
+import { rangeNames } from '../../../projections/pictures/cluster/ranges.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { PlacementTrial } from '../../../scenes/range-or-hash.ts';
@@ -34,7 +34,7 @@ import { t } from '../../../language/translate.ts';
 
 const placed = (world: World): KeyPlacement => placementOf(world);
 const namesOf = (world: World): string[][] =>
-  mapRegions(world).map(({ region }) => rowNames(region));
+  mapRegions(world).map(({ region }) => rangeNames(region));
 
 function trialsOf(live: KeyPlacement, typed: ScanRange | null): PlacementTrial[] {
   const trial = {

@@ -10,7 +10,7 @@ import {
   kindOfKey,
   plainKind,
 } from '../../../projections/explanations/actions/key-kinds.ts';
-import { shortKey } from '../../../projections/pictures/cluster/rows.ts';
+import { shortKey } from '../../../projections/pictures/cluster/ranges.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { Handle, type HandlePlacement } from '../../drawing/handle.tsx';

@@ -10,7 +10,7 @@ import { overviewOn } from './topic.ts';
 
 async function lastPicture(id: string) {
   const { lab } = await playScene(sceneOf(OPENINGS.find((scene) => scene.id === id)));
-  return overviewOn(ANSWERS, lab.world, overviewOf(lab.world, Math.round(lab.now() * 1000), 1));
+  return overviewOn(ANSWERS, lab.world, overviewOf(lab.world, Math.round(lab.now() * 1000)));
 }
 
 test.each([

@@ -68,7 +68,7 @@ export const ANSWERS: PictureTopic = {
       ...(hasOneStore(world) && usual.clients.length === 1 && { name: t('Your app') }),
     })),
   }),
-  rows(world, _now, usual) {
+  cards(world, _now, usual) {
     if (!hasOneStore(world)) return usual;
     const roleOf = (status: string): string => (status === 'down' ? '' : t('computer'));
     return { ...usual, cards: usual.cards.map((card) => ({ ...card, role: roleOf(card.status) })) };

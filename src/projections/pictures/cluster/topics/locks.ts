@@ -187,20 +187,20 @@ export const LOCKS: PictureTopic = {
     ),
     clients: usual.clients.map((card) => withResolution(world, withMilestones(world, card))),
   }),
-  rows(world, now, { rows, cards }) {
+  cards(world, now, { ranges, cards }) {
     const txn = newestWriter(world);
-    if (txn === undefined) return { rows, cards };
+    if (txn === undefined) return { ranges, cards };
     const keys = keysOf(txn);
     const captioned = ({ store, region }: CardModel, tile: TileModel): TileModel => {
       const { space, key, state } = tile;
       if (space !== 'txn' || state === 'not-kept' || !keys.includes(key)) return tile;
-      const leader = rows.find((row) => row.region === region)?.lastLeader ?? store;
+      const leader = ranges.find((range) => range.region === region)?.lastLeader ?? store;
       if (leader !== store) return tile.outcome === null ? { ...tile, news: [] } : tile;
       const print = captionOf(world, now, txn, rowAt(versionsOf(world, store), key));
       return { ...tile, print, check: checkOf(txn, key) };
     };
     // Hide the log, to make room for the results of the reader's lock checks.
     const withCaptions = (card: CardModel) => withTiles(card, (tile) => captioned(card, tile));
-    return { rows, cards: cards.map((card) => ({ ...withCaptions(card), log: [] })) };
+    return { ranges, cards: cards.map(withCaptions) };
   },
 };

@@ -3,12 +3,11 @@
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Region } from '../../../../tikv/raftstore/region.ts';
-import { orderedMap } from '../../../topics/pd/ordered-map.ts';
 import { asksForVotes } from '../../../topics/raft/replica-status.ts';
 import type { World } from '../../../state/world.ts';
 import { type CardModel, type TileModel, withTiles } from '../cards.ts';
 import type { ClientCard, ClientStep } from '../parts.ts';
-import { rowNames } from '../rows.ts';
+import { rangeNames } from '../ranges.ts';
 import type { PictureTopic } from './topic.ts';
 
 const MAX_CACHED = 5;
@@ -28,7 +27,7 @@ function withRegionCache(world: World, card: ClientCard): ClientCard {
   const steps = cached.slice(-MAX_CACHED).map((region): ClientStep => {
     const { id } = region;
     return {
-      words: t('Region {id}: {keys}', { id, keys: rowNames(region)[0] ?? '' }),
+      words: t('Region {id}: {keys}', { id, keys: rangeNames(region)[0] ?? '' }),
       shortWords: t('Region {id}', { id }),
       state: isStale(world, region) ? 'running' : 'done',
     };
@@ -56,17 +55,12 @@ function withRegionTitle(card: CardModel): CardModel {
 export const SIZES_WITHOUT_MAPS: PictureTopic = {
   name: 'sizes',
   heading: () => ({ title: t('Regions and their sizes'), about: t('each tile is one key') }),
-  rows(world, _now, { rows, cards }) {
-    const { regions } = orderedMap(world);
-    const sized = rows.map((row) => {
-      const count = regions.find(({ id }) => id === row.region)?.entries.length ?? 0;
-      return { ...row, size: { count, limit: world.settings['coprocessor.region-max-keys'] } };
-    });
+  cards(_world, _now, { ranges, cards }) {
     // Show a key only once some replica has applied it, so that the keys on screen match the Region's size.
     const all = cards.flatMap(({ parts }) => parts.flatMap(({ tiles }) => tiles));
     const applied = new Set(all.flatMap(({ bound, value }) => (value === null ? [] : bound)));
     const counted = (tile: TileModel): TileModel | [] => (applied.has(tile.bound) ? tile : []);
-    return { rows: sized, cards: cards.map((card) => withRegionTitle(withTiles(card, counted))) };
+    return { ranges, cards: cards.map((card) => withRegionTitle(withTiles(card, counted))) };
   },
 };
 

@@ -14,9 +14,6 @@ import { isListComplete } from '../replica-keys.ts';
 import { versionsOf } from '../store-keys.ts';
 import type { PictureTopic } from './topic.ts';
 
-/** The maximum number of rows that show a key count. With more rows, each one is too thin for the label. */
-const MAX_ROWS = 24;
-
 function keysOn(world: World, store: NodeId, range: Bounds): Remark {
   if (!isListComplete(world, range)) return { kind: 'keys', words: t('not kept'), tone: 'plain' };
   const count =
@@ -36,18 +33,13 @@ function voteOf({ term, votedFor }: Replica): Remark {
 export const STORES: PictureTopic = {
   name: 'stores',
   hasNoTiles: true,
-  overview(world, usual) {
-    const rows = usual.rows.length > MAX_ROWS ? [] : usual.rows;
-    const amounts = usual.heads.map(({ node }) => [
-      node,
-      rows.map((row) => keysOn(world, node, row)),
-    ]);
+  overview(_world, usual) {
     const remarks = Object.entries(usual.remarks).filter(
-      ([, { kind }]) => !['hot', 'new', 'filling'].includes(kind),
+      ([, { kind }]) => !['hot', 'new'].includes(kind),
     );
-    return { ...usual, amounts: Object.fromEntries(amounts), remarks: Object.fromEntries(remarks) };
+    return { ...usual, remarks: Object.fromEntries(remarks) };
   },
-  rows(world, _now, usual) {
+  cards(world, _now, usual) {
     const cards = usual.cards.map((card) => {
       const replica = world.replicas[card.store]?.[card.region];
       if (!replica?.initialized) return card;

@@ -5,7 +5,7 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import type { FigureVerdict } from '../../figures/kit/figure.ts';
 import type { World } from '../../../state/world.ts';
 import type { TopicName } from '../../views/view-row.ts';
-import type { OpenRows } from '../cards.ts';
+import type { RangeCards } from '../cards.ts';
 import type { Overview } from '../overview.ts';
 
 export interface PictureTopic {
@@ -17,9 +17,9 @@ export interface PictureTopic {
   verdict?(world: World): FigureVerdict;
   /** Returns the encoded keys that the picture must always draw as tiles. */
   keys?(world: World): readonly Bytes[];
-  /** `overview` and `rows` receive the picture's default model as `usual`, and return an adjusted copy. */
+  /** `overview` and `cards` receive the picture's default model as `usual`, and return an adjusted copy. */
   overview?(world: World, usual: Overview): Overview;
-  rows?(world: World, now: Micros, usual: OpenRows): OpenRows;
+  cards?(world: World, now: Micros, usual: RangeCards): RangeCards;
 }
 
 export const overviewOn = (
@@ -29,9 +29,9 @@ export const overviewOn = (
 ): Overview =>
   topic === undefined ? usual : { ...(topic.overview?.(world, usual) ?? usual), topic: topic.name };
 
-export const rowsOn = (
+export const cardsOn = (
   topic: PictureTopic | undefined,
   world: World,
   now: Micros,
-  usual: OpenRows,
-): OpenRows => topic?.rows?.(world, now, usual) ?? usual;
+  usual: RangeCards,
+): RangeCards => topic?.cards?.(world, now, usual) ?? usual;

@@ -16,11 +16,11 @@ import { wrongTotal } from '../../../topics/bank/totals.ts';
 import type { FigureVerdict } from '../../figures/kit/figure.ts';
 import { LOGS } from '../../figures/logs/logs-figure.ts';
 import { readSteps } from '../../figures/logs/read-words.ts';
-import { openRowsOf } from '../cards.ts';
+import { cardsOf } from '../cards.ts';
 import { clientCard } from '../client-card.ts';
 import { overviewOf } from '../overview.ts';
 import { topicOf } from './all.ts';
-import { overviewOn, rowsOn } from './topic.ts';
+import { overviewOn, cardsOn } from './topic.ts';
 import type { Scene } from '../../../../scenes/scene-format.ts';
 import { figureRequestOf, shownParts } from '../../../../scenes/scene-picture.ts';
 import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
@@ -30,16 +30,20 @@ const textOf = ({ parts }: FigureVerdict): string => parts.map(({ text }) => tex
 
 function clusterPictureOf({ world }: ClusterLab, { picture }: Scene) {
   const topic = must(topicOf(picture), 'a topic');
-  const overview = overviewOn(topic, world, overviewOf(world, world.at, null));
-  const open = overview.rows.map(({ startKey }) => startKey);
-  const options = { open, tiles: 60, cells: 3, chosen: [], inUse: [], detail: 'usual' } as const;
-  const { rows, cards } = rowsOn(topic, world, world.at, openRowsOf(world, world.at, options));
+  const overview = overviewOn(topic, world, overviewOf(world, world.at));
+  const options = {
+    capacityOf: () => ({ tiles: 60, cells: 3 }),
+    chosen: [],
+    inUse: [],
+    detail: 'usual',
+  } as const;
+  const { ranges, cards } = cardsOn(topic, world, world.at, cardsOf(world, world.at, options));
   const tiles = cards
     .filter(({ status }) => status === 'leader')
     .flatMap(({ parts }) => parts.flatMap((part) => part.tiles));
   return {
     ...overview,
-    rows,
+    ranges,
     cards,
     tiles,
     verdict: topic.verdict && textOf(topic.verdict(world)),
@@ -62,7 +66,7 @@ test('the first split shows the Region’s size, the split key, and who knows of
     { id: 'read', do: ['get abe'], until: 'ops().every(o => o.ended)', say: 'c1 has read.' },
   ];
   const after = await pictures({ ...firstSplit, script }, clusterPictureOf);
-  expect(after('too-large').rows).toMatchObject([{ size: { count: 30, limit: 24 } }]);
+  expect(after('too-large').ranges).toMatchObject([{ size: { count: 30, limit: 24 } }]);
   const cuts = (step: string) => after(step).tiles.filter(({ isAfterSplit }) => isAfterSplit);
   expect(['one', 'too-large', 'first-cut'].map(cuts)).toMatchObject([[], [{ key: 'dee' }], []]);
   expect([after('first-cut').cards.length, after('all-cut').cards.length]).toEqual([4, 6]);
@@ -162,10 +166,22 @@ test('stores count their keys, and a finished move stays for a moment', async ()
     stores: 4,
     settings: { 'replication.max-replicas': 3, 'schedule.region-schedule-limit': 0 },
   });
-  const shown = () =>
-    overviewOn(topicOf('stores'), lab.world, overviewOf(lab.world, lab.world.at, null));
+  const shown = () => overviewOn(topicOf('stores'), lab.world, overviewOf(lab.world, lab.world.at));
   await runAll(lab, ['wait 4s', 'put ann 1', 'split joe', 'wait 2s']);
-  expect(shown().amounts?.['s1']?.map((it) => it.words)).toEqual(['1 key', 'no keys']);
+  const options = {
+    capacityOf: () => ({ tiles: 0, cells: 0 }),
+    chosen: [],
+    inUse: [],
+    detail: 'usual',
+  } as const;
+  const { cards } = cardsOn(
+    topicOf('stores'),
+    lab.world,
+    lab.world.at,
+    cardsOf(lab.world, lab.world.at, options),
+  );
+  const amounts = cards.filter(({ store }) => store === 's1').map(({ amount }) => amount?.words);
+  expect(amounts).toEqual(['1 key', 'no keys']);
   expect(shown().remarks).toEqual({});
   await runAll(lab, [
     'operator add transfer-peer r1 s1 s4',

@@ -10,11 +10,11 @@ import { duration, nodeNames } from '../../../state/format.ts';
 import { linkKey, type World } from '../../../state/world.ts';
 import { availabilityOf } from '../../../topics/status/availability.ts';
 import type { CardModel } from '../cards.ts';
-import { connects, type LinkFault } from '../columns.ts';
+import { connects, type LinkFault } from '../store-groups.ts';
 import { FRESH_FOR } from '../store-keys.ts';
 import type { Overview } from '../stores-overview.ts';
 import type { PictureTopic } from './topic.ts';
-import { isMereDistance, zonesOf } from '../zone-columns.ts';
+import { isMereDistance, zonesOf } from '../zone-groups.ts';
 
 const latencyOf = ({ links }: World, from: NodeId, to: NodeId): Micros =>
   links[linkKey(from, to)]?.latency ?? 0;
@@ -70,20 +70,20 @@ function zonesVerdict(world: World): FigureVerdict {
 function withDelaysFromLeader(world: World, usual: Overview): Overview {
   const { groups, groupedBy, stripes, faults } = usual;
   const all = Object.keys(stripes);
-  const minor = all.filter((store) => !stripes[store]?.some(Boolean));
+  const empty = all.filter((store) => !stripes[store]?.some(Boolean));
   const from = all.find((store) => stripes[store]?.[0] === 'leader');
   const needsLabels =
     world.geography.distances.length > 0 || usual.zoneLinks?.some(({ isCut }) => isCut);
-  if (groupedBy !== 'zone' || needsLabels || from === undefined) return { ...usual, minor };
+  if (groupedBy !== 'zone' || needsLabels || from === undefined) return usual;
   const others = faults.filter((fault) => !isMereDistance(world, fault));
   const arcs = groups.flatMap(({ stores }): LinkFault | [] => {
-    const to = stores.find((store) => !minor.includes(store)) ?? stores[0] ?? from;
+    const to = stores.find((store) => !empty.includes(store)) ?? stores[0] ?? from;
     if (to === from || stores.includes(from) || others.some((fault) => connects(fault, from, to)))
       return [];
     const words = duration(latencyOf(world, from, to));
     return { from, to, words, tone: isAlive(world, to) ? 'replication' : 'plain' };
   });
-  return { ...usual, minor, faults: [...others, ...arcs], hasDelaysOnArcs: true };
+  return { ...usual, faults: [...others, ...arcs], hasDelaysOnArcs: true };
 }
 
 /** Whether a follower's store has just restarted and the follower has caught up with the leader's applied index. */
@@ -97,13 +97,13 @@ export const ZONES: PictureTopic = {
   name: 'zones',
   heading: () => ({
     title: t('Stores and their zones'),
-    about: t('the wider the gap, the longer a message takes'),
+    about: t('the labels say how long a message takes'),
   }),
   verdict: zonesVerdict,
   // Hide replica moves, because their arrows would look like the arcs that show distances.
   overview: (world, usual) => ({ ...withDelaysFromLeader(world, usual), moves: [] }),
-  rows: (world, now, { rows, cards }) => ({
-    rows,
+  cards: (world, now, { ranges, cards }) => ({
+    ranges,
     cards: cards.map((card) =>
       hasCaughtUp(world, now, card) ? { ...card, notes: [t('caught up'), ...card.notes] } : card,
     ),

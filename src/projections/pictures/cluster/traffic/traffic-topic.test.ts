@@ -5,24 +5,22 @@ import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import type { World } from '../../../state/world.ts';
 import { TRAFFIC_CLUSTER } from '../../../topics/traffic/traffic-cluster.ts';
-import { openRowsOf } from '../cards.ts';
+import { cardsOf } from '../cards.ts';
 import { overviewOf } from '../overview.ts';
-import { overviewOn, rowsOn } from '../topics/topic.ts';
+import { overviewOn, cardsOn } from '../topics/topic.ts';
 import { showsTraffic } from './shows-traffic.ts';
 import { trafficPicture } from '../traffic-picture.ts';
 import { TRAFFIC } from './traffic-topic.ts';
 import { trafficText } from './traffic-words.ts';
 
-function cardsOf(world: World): string[] {
+function rateCardsOf(world: World): string[] {
   const options = {
-    open: [''],
-    tiles: 0,
-    cells: 0,
+    capacityOf: () => ({ tiles: 0, cells: 0 }),
     chosen: [],
     inUse: [],
     detail: 'usual',
   } as const;
-  const { cards } = rowsOn(TRAFFIC, world, world.at, openRowsOf(world, world.at, options));
+  const { cards } = cardsOn(TRAFFIC, world, world.at, cardsOf(world, world.at, options));
   return cards.map(({ role, rates }) => `${role} ${rates?.[0]?.split(' ')[0] ?? ''}`.trim());
 }
 
@@ -33,11 +31,11 @@ test('a saturated leader shows a queue, and each card shows only the work of its
   expect(s3).toMatchObject({ served: 50, serving: 100, copying: 0, busy: 100 });
   expect(s3?.waiting).toBeGreaterThan(20);
   expect(s1).toMatchObject({ served: 0, waiting: 0, busy: s1?.copied });
-  expect(cardsOf(lab.world)).toEqual(['follower copies', 'follower copies', 'leader serves']);
+  expect(rateCardsOf(lab.world)).toEqual(['follower copies', 'follower copies', 'leader serves']);
   await runAll(lab, ['transfer-leader r1 s1', "wait until {leader() == 's1'}"]);
-  expect(cardsOf(lab.world)).toEqual(['leader', 'follower copies', 'follower']);
+  expect(rateCardsOf(lab.world)).toEqual(['leader', 'follower copies', 'follower']);
   await runAll(lab, ['load traffic 30/s --reads 100 --path any', 'wait 2s', 'kill s2']);
-  expect(cardsOf(lab.world)).toEqual(['leader serves', 'on disk', 'follower serves']);
+  expect(rateCardsOf(lab.world)).toEqual(['leader serves', 'on disk', 'follower serves']);
   expect(Object.keys(trafficPicture(lab.world).stores)).toEqual(['s1', 's3']);
   await runAll(lab, ['load stop', 'put ann 1']);
   expect(showsTraffic(lab.world)).toBe(true);
@@ -75,7 +73,7 @@ test('a store that began to work within this second is not called idle', async (
   const lab = await labOf(7, TRAFFIC_CLUSTER);
   const workAfter = async (...lines: string[]) => {
     await runAll(lab, lines);
-    const { heads } = overviewOn(TRAFFIC, lab.world, overviewOf(lab.world, lab.world.at, null));
+    const { heads } = overviewOn(TRAFFIC, lab.world, overviewOf(lab.world, lab.world.at));
     return heads.map(({ work }) => work?.[0]?.words).join(', ');
   };
   expect(await workAfter('wait 4s', 'load traffic 30/s')).toBe('idle, idle, idle');

@@ -1,10 +1,14 @@
-// Places the clients and PD above the stores, and a client's steps inside its card.
+// Places the clients and PD above the ring, and a client's steps inside its card.
 
 import { sum } from 'd3';
 import { textWidth } from '../../../../language/text-width.ts';
-import type { ClientStep } from '../../../../projections/pictures/cluster/parts.ts';
+import type {
+  ClientCard,
+  ClientStep,
+  PdCard,
+} from '../../../../projections/pictures/cluster/parts.ts';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
-import type { Box } from '../../../drawing/geometry.ts';
+import type { Box, Point } from '../../../drawing/geometry.ts';
 import { clamp, idOf, isNarrow, type ActorsPlan } from './layout.ts';
 import type { Size } from '../../../components/use-size.ts';
 
@@ -15,10 +19,10 @@ const WIDEST_ALONE = 348;
 export const ACTOR_PADDING = 10;
 const STEP_GAP = 4;
 
-export const actorHeight = ({ width, height }: Size): number =>
+const actorHeight = ({ width, height }: Size): number =>
   height < 560 || isNarrow(width) ? 60 : 76;
 
-/** Places the client and PD cards in rows across `area`, whose height is the whole picture's. */
+/** Places the client and PD cards in lines across `area`, whose height is the whole picture's. */
 export function planActors(
   { clients, pd }: Pick<Overview, 'clients' | 'pd'>,
   area: Box,
@@ -64,13 +68,44 @@ export function planActors(
   if (pd === null) return { boxes, bottom: y + height };
   const width = remaining.length === 0 && isNarrow(area.width) ? area.width : pdWidth;
   const x = area.x + area.width - width;
-  boxes.push([idOf.pd, { x, y, width, height }]);
-  if (pd.members.length === 0) boxes.push([pd.node, { x, y, width, height }]);
-  pd.members.forEach(({ node }, i) => {
-    const pitch = (width - 8) / pd.members.length;
-    boxes.push([node, { x: x + 6 + i * pitch, y: y + 26, width: pitch - 4, height: height - 30 }]);
-  });
-  return { boxes, bottom: y + height };
+  return { boxes: [...boxes, ...pdBoxes(pd, { x, y, width, height })], bottom: y + height };
+}
+
+/** Returns the box of PD's card, and those of its members inside it. */
+export function pdBoxes({ node, members }: PdCard, box: Box): ActorsPlan['boxes'] {
+  const pitch = (box.width - 8) / members.length;
+  const inside = members.map((member, i): [string, Box] => [
+    member.node,
+    { x: box.x + 6 + i * pitch, y: box.y + 23, width: pitch - 4, height: box.height - 26 },
+  ]);
+  return [[idOf.pd, box], ...(members.length === 0 ? [[node, box] as const] : inside)];
+}
+
+/** A card that is lower than this has its caption and its steps in one line. */
+export const isOneLine = ({ height }: Size): boolean => height < 50;
+
+export const captionWidth = ({ node, name = node, doing }: ClientCard): number =>
+  textWidth(`${name}  ${doing}`, 15) + 2 * ACTOR_PADDING;
+
+const stepWidth = (words: string, fontSize = 14): number => textWidth(words, fontSize, true) + 18;
+
+export const stepsWidth = (steps: readonly ClientStep[]): number =>
+  sum(steps, ({ words }) => stepWidth(words) + STEP_GAP) + 2 * ACTOR_PADDING;
+
+/** Where the steps begin on a card. In one line they follow the caption, which gives way to the current step. */
+export function stepsStart(client: ClientCard, card: Size): number {
+  if (!isOneLine(card)) return 0;
+  const current = client.steps.findLast(({ state }) => state !== 'to-do') ?? client.steps[0];
+  const least = Math.min(stepsWidth(current ? [current] : []), card.width - 44);
+  return Math.min(captionWidth(client) - ACTOR_PADDING, card.width - least);
+}
+
+/** The point below one of a client's steps, where its line begins. */
+export function stepAnchor(client: ClientCard, card: Box, step: number): Point {
+  const start = stepsStart(client, card);
+  const chip = placeSteps(client.steps, card.width - start).find(({ index }) => index === step);
+  const x = chip ? start + chip.x + chip.width / 2 : card.width / 2;
+  return { x: card.x + x, y: card.y + card.height };
 }
 
 export interface PlacedStep {
@@ -94,7 +129,7 @@ export function placeSteps(
   const labeled = (isLong: (index: number) => boolean): Omit<PlacedStep, 'x'>[] =>
     steps.map((step, index) => {
       const words = isLong(index) ? step.words : step.shortWords;
-      return { index, words, state: step.state, width: textWidth(words, fontSize, true) + 18 };
+      return { index, words, state: step.state, width: stepWidth(words, fontSize) };
     });
   const long = labeled(() => true);
   const short = labeled(() => false);
@@ -105,10 +140,10 @@ export function placeSteps(
     labeled((i) => i === current),
     ...(isStuck ? [alone, short] : [short, alone]),
   ];
-  const fit = choices.find((row) => sum(row, ({ width }) => width + STEP_GAP) <= available);
-  return (fit ?? short.slice(current, current + 1)).map((step, i, row) => ({
+  const fit = choices.find((line) => sum(line, ({ width }) => width + STEP_GAP) <= available);
+  return (fit ?? short.slice(current, current + 1)).map((step, i, line) => ({
     ...step,
-    x: ACTOR_PADDING + sum(row.slice(0, i), ({ width }) => width + STEP_GAP),
+    x: ACTOR_PADDING + sum(line.slice(0, i), ({ width }) => width + STEP_GAP),
     width: Math.min(available, step.width),
   }));
 }

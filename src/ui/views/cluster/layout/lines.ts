@@ -1,18 +1,16 @@
-// Computes the static lines in the cluster picture: each Raft group's thread (the line joining its replicas), the network
-// links, and what clients are waiting for.
+// Computes the static lines that both shapes of the cluster picture have, the network links and the arrows that a text refers
+// to, and places the labels of all lines.
 
-import { cross, least, pairs } from 'd3';
-import type { OpenRow } from '../../../../projections/pictures/cluster/cards.ts';
-import { connects } from '../../../../projections/pictures/cluster/columns.ts';
+import { cross, greatest, least } from 'd3';
+import { connects } from '../../../../projections/pictures/cluster/store-groups.ts';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
-import type { Tone } from '../../../../projections/pictures/cluster/parts.ts';
+import type { Tone, WaitLine } from '../../../../projections/pictures/cluster/parts.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
 import { pointOn } from '../../../drawing/message-path.ts';
 import type { ShownStep } from '../../../state/selection/why-marks.ts';
-import type { Layout } from './cards-layout.ts';
-import { LABEL_HEIGHT } from './layout.ts';
+import { boxIn, idOf, LABEL_HEIGHT, type Layout } from './layout.ts';
 import { labelWidth, type Routes } from './routes.ts';
 
 export interface PictureLine {
@@ -20,7 +18,16 @@ export interface PictureLine {
   readonly lane: Lane;
   readonly tone: Tone;
   /** The line's name in the legend. */
-  readonly mark: 'thread' | 'link' | 'link-down' | 'cut' | 'wait' | 'served' | 'message' | 'why';
+  readonly mark:
+    | 'thread'
+    | 'link'
+    | 'link-down'
+    | 'cut'
+    | 'wait'
+    | 'served'
+    | 'message'
+    | 'move'
+    | 'why';
   readonly isDashed: boolean;
   /** Whether the link carries no Raft messages, because neither end is the leader or one end has no replica. */
   readonly isIdle?: boolean;
@@ -40,75 +47,56 @@ export interface Arrow {
 
 export interface DrawnCluster {
   readonly overview: Overview;
-  readonly rows: readonly OpenRow[];
   readonly layout: Layout;
   readonly routes: Routes;
 }
 
+export const WAIT_TONES: Readonly<Record<WaitLine['kind'], Tone>> = {
+  'no-answer': 'lock',
+  holds: 'lock',
+  left: 'lock',
+  waits: 'fault',
+  served: 'commit',
+};
+
+/** `own` are the lines of the picture's shape. Earlier lines get their labels first, and are drawn on top. */
 export function pictureLinesOf(
   drawn: DrawnCluster,
   step: ShownStep | null,
-  arrows: readonly Arrow[] = [],
-  extras: Record<
-    'waitLines' | 'moveLines' | 'requestLines',
-    (drawn: DrawnCluster) => PictureLine[]
-  > | null = null,
+  arrows: readonly Arrow[],
+  own: readonly PictureLine[],
 ): PictureLine[] {
-  const { routes } = drawn;
+  const { routes, layout } = drawn;
   const taken: Box[] = [];
   const lines = [
     ...stepLines(drawn, step),
     ...arrowLines(drawn, arrows),
-    ...(extras?.waitLines(drawn) ?? []),
-    ...(extras?.moveLines(drawn) ?? []),
+    ...own,
     ...linkLines(drawn),
-    ...(extras?.requestLines(drawn) ?? []),
   ];
   const labeled = lines.map((line): PictureLine => {
     if (line.words === undefined) return line;
-    const width = labelWidth(line.words, line.mark === 'message');
+    const width = labelWidth(line.words, line.mark === 'message' || line.mark === 'move');
     const labelBoxAt = (part: number): Box => routes.labelAt(pointOn(line.lane, part), width);
-    const freeFractions = routes
-      .clearParts(line.lane, width)
-      .filter((part) => !taken.some((box) => overlaps(box, labelBoxAt(part))));
-    const best = least(freeFractions, (part) => Math.abs(part - 0.5));
+    const clear = routes.clearParts(line.lane, width);
+    // The grid has little free space, so a label that the text or a fault depends on may cover a card instead.
+    const mayCover =
+      layout.plan.shape === 'grid' && ['message', 'why', 'cut', 'link'].includes(line.mark);
+    const free = (clear.length === 0 && mayCover ? [0.5, 0.3, 0.7] : clear).filter(
+      (part) => !taken.some((box) => overlaps(box, labelBoxAt(part))),
+    );
+    const best = least(free, (part) => Math.abs(part - 0.5));
     if (best === undefined) return line;
     taken.push(labelBoxAt(best));
     return { ...line, label: labelBoxAt(best) };
   });
-  return [...threads(drawn), ...labeled.toReversed()];
+  return labeled.toReversed();
 }
 
-/** The lines that join each Region's replicas: solid between running replicas that no partition separates, else dashed. */
-function threads({ overview, rows, layout: { plan, cards }, routes }: DrawnCluster): PictureLine[] {
-  if (plan.shape === 'ring') return [];
-  const { sides = [plan.stores] } = overview;
-  return [...new Set(rows.map(({ region }) => region))].flatMap((region) => {
-    const members = (stores: readonly NodeId[], mustRun: boolean): NodeId[] =>
-      stores.filter((store) =>
-        cards.some(
-          (it) => it.region === region && it.store === store && !(mustRun && it.status === 'down'),
-        ),
-      );
-    const join = (stores: readonly NodeId[], isDashed: boolean): PictureLine[] =>
-      pairs(stores).flatMap(([from, to]): PictureLine | [] => {
-        const lane = routes.between(from, to, region);
-        const id = `${region} ${from} ${to} ${isDashed}`;
-        return lane === null ? [] : { id, lane, tone: 'plain', mark: 'thread', isDashed };
-      });
-    const all = members(plan.stores, false);
-    const running = sides.map((side) => members(side, true));
-    const isConnected = running.some((side) => side.length === all.length);
-    return [
-      ...(isConnected ? [] : join(all, true)),
-      ...running.flatMap((side) => join(side, false)),
-    ];
-  });
-}
-
-/** A single Region's picture draws every link between its stores. The whole cluster's picture draws only faulty links. */
+/** The ring draws every link between its stores. The grid has room for that only with a few, and else draws the faulty ones. */
 function linkLines({ overview, layout: { plan }, routes }: DrawnCluster): PictureLine[] {
-  const { faults, heads, scope, groups, groupedBy, stripes } = overview;
+  const { faults, heads, groups, stripes } = overview;
+  const isRing = plan.shape === 'ring';
   const line = (
     from: NodeId,
     to: NodeId,
@@ -125,8 +113,7 @@ function linkLines({ overview, layout: { plan }, routes }: DrawnCluster): Pictur
       words,
     }),
   );
-  const drawsAll =
-    plan.shape === 'ring' || (scope !== 'cluster' && groupedBy === 'nothing' && heads.length <= 3);
+  const drawsAll = isRing || (heads.length <= 5 && boxIn(plan.boxes, heads[0]?.node ?? '').x >= 20);
   const linked = heads.filter(({ node }) => drawsAll && plan.stores.includes(node));
   const leaders = plan.stores.filter((store) => stripes[store]?.[0] === 'leader');
   const healthy = cross(linked, linked).flatMap(([a, b]) => {
@@ -139,6 +126,7 @@ function linkLines({ overview, layout: { plan }, routes }: DrawnCluster): Pictur
     const isBetweenFollowers =
       leaders.length > 0 && !leaders.includes(a.node) && !leaders.includes(b.node);
     const isIdle =
+      !isRing ||
       (isBetweenFollowers && linked.length > 3 && !plan.tear) ||
       a.replicas === 0 ||
       b.replicas === 0;
@@ -148,19 +136,28 @@ function linkLines({ overview, layout: { plan }, routes }: DrawnCluster): Pictur
   return [...faulty, ...healthy];
 }
 
+/** The path of an exchange that a text refers to. In the grid, it is that of the widest column's messages. */
+function exchangeLane({ routes, layout }: DrawnCluster, from: NodeId, to: NodeId): Lane | null {
+  const widest = greatest(
+    layout.ranges,
+    (it) => boxIn(layout.boxes, idOf.column(it.startKey)).width,
+  );
+  return routes.between(from, to, widest?.region ?? null);
+}
+
 /** The arrows are stacked vertically, so that they read in order. */
-const arrowLines = ({ routes }: DrawnCluster, arrows: readonly Arrow[]): PictureLine[] =>
+const arrowLines = (drawn: DrawnCluster, arrows: readonly Arrow[]): PictureLine[] =>
   arrows.flatMap(({ from, to, words, tone }, i): PictureLine | [] => {
     const offset = (i - (arrows.length - 1) / 2) * (LABEL_HEIGHT + 8);
-    const lane = routes.link(from, to)?.map(({ x, y }) => ({ x, y: y + offset }));
+    const lane = exchangeLane(drawn, from, to)?.map(({ x, y }) => ({ x, y: y + offset }));
     if (lane === undefined) return [];
     return { id: `arrow/${i}`, lane, words, tone, mark: 'message', isDashed: false };
   });
 
-function stepLines({ routes }: DrawnCluster, step: ShownStep | null): PictureLine[] {
+function stepLines(drawn: DrawnCluster, step: ShownStep | null): PictureLine[] {
   if (!step?.exchange) return [];
   const { from, to, words, isRefused, isAnswered } = step.exchange;
-  const lane = routes.link(from, to);
+  const lane = exchangeLane(drawn, from, to);
   if (lane === null) return [];
   const tone = isRefused ? 'fault' : 'replication';
   const look = { tone, mark: 'why', isDashed: !isAnswered } as const;

@@ -1,7 +1,7 @@
 // The cards above the stores: each client with the steps of its request, and PD with its members.
 
 import type { ReactNode } from 'react';
-import { textWidth, wrapped } from '../../../../language/text-width.ts';
+import { fitting, textWidth, wrapped } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { ClientCard, PdCard } from '../../../../projections/pictures/cluster/parts.ts';
 import { nodeName, series } from '../../../../projections/state/format.ts';
@@ -9,7 +9,13 @@ import { PD_NODE } from '../../../../tikv/ids.ts';
 import { useScreenKind } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useInScene } from '../../../state/lesson/scene-store.ts';
-import { ACTOR_PADDING, placeSteps } from '../layout/actors-layout.ts';
+import {
+  ACTOR_PADDING,
+  captionWidth,
+  isOneLine,
+  placeSteps,
+  stepsStart,
+} from '../layout/actors-layout.ts';
 import { boxIn, idOf, type Boxes } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
 import { StoreCard } from '../../../drawing/store-card.tsx';
@@ -18,18 +24,22 @@ import { useSelectedNode } from './store-frames.tsx';
 
 /** Cards narrower than this omit their static labels. */
 const MIN_WIDTH = 116;
+/** Cards narrower than this show only a name. */
+const CHIP_BELOW = 84;
 
 export const Actors = ({ overview: { clients, pd }, layout }: DrawnCluster): ReactNode => (
   <div role="group" aria-label={t('Clients and the placement driver')}>
-    {clients.map((client) => (
-      <Client
-        key={client.node}
-        client={client}
-        box={boxIn(layout.boxes, client.node)}
-        isPlain={layout.plan.detail === 'plain'}
-      />
-    ))}
-    {pd !== null && <Pd pd={pd} boxes={layout.boxes} />}
+    {clients
+      .filter(({ node }) => layout.boxes.has(node))
+      .map((client) => (
+        <Client
+          key={client.node}
+          client={client}
+          box={boxIn(layout.boxes, client.node)}
+          isPlain={layout.plan.detail === 'plain'}
+        />
+      ))}
+    {pd !== null && layout.boxes.has(idOf.pd) && <Pd pd={pd} boxes={layout.boxes} />}
   </div>
 );
 
@@ -45,24 +55,32 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
   // On a phone, do not make the transaction a separate button, because the card is too small for two touch targets.
   const startTs = useScreenKind().phone ? null : client.startTs;
   const isSelected = useSelectedNode() === node;
+  const isInline = isOneLine(box);
+  const start = stepsStart(client, box);
+  const isChip = box.width < CHIP_BELOW;
   const showsPrompt =
-    !useInScene() && steps.length === 0 && status === 'up' && box.width >= MIN_WIDTH;
+    !useInScene() &&
+    steps.length === 0 &&
+    status === 'up' &&
+    box.width >= MIN_WIDTH + (isInline ? captionWidth(client) - 20 : 0);
   const does = series([doing, ...(startTs === null ? steps.map(({ words }) => words) : [])]);
   const title = t('Client {name}', { name });
   const showsTitle =
     isPlain && name === node && textWidth(`${title} ${doing}`, 15, true) <= box.width - 30;
   const fontSize = client.isLarge ? (box.height > 60 ? 28 : 22) : undefined;
-  const chips = placeSteps(steps, box.width, fontSize).map(({ index, words, state, width }) => (
-    <span
-      key={index}
-      className="step-chip ellipsis"
-      style={{ width, fontSize }}
-      data-state={state}
-      data-large={client.isLarge}
-    >
-      {words}
-    </span>
-  ));
+  const chips = placeSteps(steps, box.width - start, fontSize).map(
+    ({ index, words, state, width }) => (
+      <span
+        key={index}
+        className="step-chip ellipsis"
+        style={{ width, fontSize }}
+        data-state={state}
+        data-large={client.isLarge}
+      >
+        {words}
+      </span>
+    ),
+  );
   return (
     <StoreCard
       look={status}
@@ -70,6 +88,8 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
       className="actor"
       style={styleOf(box)}
       data-names={`client:${node}`}
+      data-inline={isInline || undefined}
+      data-chip={isChip || undefined}
     >
       <button
         type="button"
@@ -82,10 +102,13 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
         disabled={node === ''}
         data-node={node || undefined}
       >
-        <span className="actor-head ellipsis">
-          <strong>{showsTitle ? title : name}</strong> {doing}
+        <span
+          className="actor-head ellipsis"
+          style={isInline && steps.length > 0 ? { width: start } : undefined}
+        >
+          <strong>{showsTitle ? title : name}</strong> {!isChip && doing}
         </span>
-        {startTs === null && (
+        {startTs === null && !isChip && (
           <span className="actor-steps">
             {showsPrompt ? <span className="step-chip">{t('Write or read')}</span> : chips}
           </span>
@@ -120,36 +143,33 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
     title: doing,
     'data-tone': tone,
   };
-  // When zones are shown, each PD member has its own card.
-  if (members.length === 0 || !boxes.has(idOf.pd))
-    return (members.length === 0 ? [null] : members).map((member) => {
-      const { node, status } = member ?? pd;
-      const memberBox = boxIn(boxes, node);
-      const does = member?.words ?? doing;
-      return (
-        <StoreCard
-          key={node}
-          {...card}
-          style={styleOf(memberBox)}
-          look={status}
-          data-names={namesOf('pd', node)}
+  if (members.length === 0) {
+    const isChip = box.width < CHIP_BELOW;
+    // Routine activity is not worth an ellipsis.
+    const brief = tone === 'plain' ? fitting([doing, t('planner')], 13.5, box.width - 48) : doing;
+    const hasLines = !isChip && !isOneLine(box);
+    return (
+      <StoreCard
+        {...card}
+        look={pd.status}
+        data-names={namesOf('pd', pd.node)}
+        data-chip={isChip || undefined}
+      >
+        <button
+          type="button"
+          className="actor-main"
+          aria-label={t('Placement driver: {does}', { does: doing })}
+          aria-pressed={selected === pd.node}
+          data-node={pd.node}
         >
-          <button
-            type="button"
-            className="actor-main"
-            aria-label={member ? memberLabel(member) : t('Placement driver: {does}', { does })}
-            aria-pressed={selected === node}
-            data-node={node}
-          >
-            <span className="actor-head ellipsis">
-              {member ? <strong>{member.name}</strong> : name}{' '}
-              {memberBox.width >= MIN_WIDTH && t('planner')}
-            </span>
-            <span className="actor-doing">{clippedToLines(does, memberBox)}</span>
-          </button>
-        </StoreCard>
-      );
-    });
+          <span className={hasLines ? 'actor-head ellipsis' : 'actor-group ellipsis'}>
+            {name} {hasLines ? box.width >= MIN_WIDTH && t('planner') : !isChip && brief}
+          </span>
+          {hasLines && <span className="actor-doing">{clippedToLines(doing, box)}</span>}
+        </button>
+      </StoreCard>
+    );
+  }
   return (
     <StoreCard {...card} look="up" role="group" aria-label={t('PD’s members')} data-names="pd">
       <p className="actor-group ellipsis">

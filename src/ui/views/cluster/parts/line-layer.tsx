@@ -11,6 +11,9 @@ import { pathOf } from '../layout/routes.ts';
 import { Pill } from './pill.tsx';
 import { namesOf } from './place.ts';
 
+/** The lines that have a direction. */
+const ARROWS: readonly PictureLine['mark'][] = ['message', 'move'];
+
 interface Props {
   readonly lines: readonly PictureLine[];
   /** Drawn above the lines and below their labels. */
@@ -38,7 +41,7 @@ export function LineLayer({ lines, children }: Props): ReactNode {
           >
             {link && <path className="wire-hit" d={pathOf(lane)} />}
             <path d={pathOf(lane)} strokeDasharray={isDashed ? '4 4' : undefined} />
-            {mark === 'message' && <Tip lane={lane} />}
+            {ARROWS.includes(mark) && <Tip lane={lane} />}
           </g>
         ))}
       </svg>
@@ -53,7 +56,7 @@ export function LineLayer({ lines, children }: Props): ReactNode {
                 data-tone={tone}
                 data-link={link && id}
               >
-                <Pill words={words} lane={mark === 'message' ? lane : undefined} />
+                <Pill words={words} lane={ARROWS.includes(mark) ? lane : undefined} />
               </g>
             ),
         )}

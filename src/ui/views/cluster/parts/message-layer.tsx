@@ -1,5 +1,6 @@
 // Draws the messages in flight in the cluster picture. A message's position depends only on the virtual time shown.
 
+import { least, pairs } from 'd3';
 import { useMemo, useRef, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import { messageLabel } from '../../../../projections/topics/network/message-label.ts';
@@ -11,13 +12,14 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import { focusByArrows } from '../../../components/arrow-focus.ts';
 import { centreOf, mix, overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
-import { progressOf, pointOn } from '../../../drawing/message-path.ts';
+import { laneLength, progressOf, pointOn } from '../../../drawing/message-path.ts';
 import { useMessageAnimator, useVisible } from '../../../state/cluster/animation.ts';
 import { useShown } from '../../../state/cluster/live.ts';
 import { useInScene } from '../../../state/lesson/scene-store.ts';
 import { useDetached } from '../../../state/selection/detached.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useMessageVisibility } from '../../../state/cluster/message-visibility.ts';
+import { boxIn, LABEL_HEIGHT } from '../layout/layout.ts';
 import type { DrawnCluster, PictureLine } from '../layout/lines.ts';
 import { labelWidth, pathOf, type Routes } from '../layout/routes.ts';
 import { Tip } from './line-layer.tsx';
@@ -43,15 +45,13 @@ function rankOf(flight: Flight): number {
 
 interface Props extends DrawnCluster {
   readonly lines: readonly PictureLine[];
-  /** The boxes of the queue counts, which no label may cover. */
-  readonly counts: readonly Box[];
   readonly textBox: Box | undefined;
   readonly hasNumbers: boolean;
   readonly isMeant: ((flight: Flight) => boolean) | undefined;
 }
 
 export function MessageLayer(props: Props): ReactNode {
-  const { rows, routes, lines, counts, hasNumbers, isMeant = () => true } = props;
+  const { layout, routes, lines, hasNumbers, isMeant = () => true } = props;
   const source = useShown();
   const visibility = useMessageVisibility();
   const selected = useViewer(({ selection }) =>
@@ -59,7 +59,7 @@ export function MessageLayer(props: Props): ReactNode {
   );
   const canSelect = useDetached() === null && !visibility.playing;
   const isInScene = useInScene();
-  const openRegions = rows.map(({ region }) => region);
+  const openRegions = layout.ranges.map(({ region }) => region);
   // Lessons hide CheckLeader and routine reports to PD, which have no line to follow and would look like specks.
   const isHidden = (flight: Flight): boolean =>
     isInScene && (flight.kind.startsWith('pd') || isBackground(flight.message)) && isTick(flight);
@@ -81,10 +81,13 @@ export function MessageLayer(props: Props): ReactNode {
     return { key, flights: drawn };
   });
   const messages = useMemo(
-    () => flights.flatMap((flight) => messageOf(source.world, flight, routes, hasNumbers) ?? []),
-    [flights, routes, source, hasNumbers],
+    () =>
+      flights.flatMap(
+        (flight) => messageOf(source.world, flight, { layout, routes }, hasNumbers) ?? [],
+      ),
+    [flights, layout, routes, source, hasNumbers],
   );
-  const labels = [...counts, ...lines.flatMap(({ label }) => label ?? [])];
+  const labels = lines.flatMap(({ label }) => label ?? []);
   const { marks, trails } = useMessageAnimator(
     (now) => positionsAt(messages, now, routes, { labels, textBox: props.textBox }),
     (positions, parts) => {
@@ -150,24 +153,41 @@ interface Message {
   readonly lane: Lane;
   readonly tone: Tone;
   readonly words: string | null;
-  /** The positions along the lane where the message's pill covers no card. */
+  /** The positions along the lane between which the message's pill travels. */
   readonly clear: readonly number[];
+  /** Whether the pill may cover a card, because its path has no free space. */
+  readonly mayCover?: boolean;
+  /** The heights of the gaps between the rows that it passes. Where it would cover a card, it moves to the nearest. */
+  readonly gaps?: readonly number[];
 }
 
 function messageOf(
   world: World,
   flight: Flight,
-  routes: Routes,
+  { layout, routes }: Pick<DrawnCluster, 'layout' | 'routes'>,
   hasNumbers: boolean,
 ): Message | null {
-  const lane = routes.between(flight.from, flight.to, flight.region);
+  const { from, to, region, message: content } = flight;
+  const index = content.type === 'raft' ? content.message.entries.at(-1)?.index : undefined;
+  const lane = routes.between(from, to, region, index);
   if (lane === null) return null;
   const look = messageStyle(world, flight);
   const tone = flight.doomed === null ? look.tone : 'fault';
   if (isTick(flight)) return { flight, lane, tone, words: null, clear: [] };
   const message = (hasNumbers ? null : look.words) ?? messageLabel(flight.message);
   const words = flight.heldAt === null ? message : t('{message} (held back)', { message });
-  return { flight, lane, tone, words, clear: routes.clearParts(lane, labelWidth(words, true)) };
+  const { shape, stores } = layout.plan;
+  const isBetweenRows = shape === 'grid' && stores.includes(from) && stores.includes(to);
+  const clear = isBetweenRows ? [] : routes.clearParts(lane, labelWidth(words, true));
+  if (clear.length > 0 || shape === 'ring') return { flight, lane, tone, words, clear };
+  // Stop short of both ends, so that the pill does not hide what it leaves or what it reaches.
+  const margin = Math.min(0.4, LABEL_HEIGHT / 2 / laneLength(lane));
+  const rows = stores.map((store) => boxIn(layout.boxes, store));
+  const [first = 0, last = 0] = [from, to].map((store) => stores.indexOf(store)).toSorted();
+  // An entry does not wait in a gap, because it has only empty cells in its way.
+  const passed = isBetweenRows && index === undefined ? rows.slice(first, last + 1) : [];
+  const gaps = pairs(passed, (above, below) => (above.y + above.height + below.y) / 2);
+  return { flight, lane, tone, words, clear: [margin, 1 - margin], mayCover: true, gaps };
 }
 
 function positionsAt(
@@ -179,19 +199,25 @@ function positionsAt(
   const taken = [...labels];
   // Label each lane only once, because the chunks of a snapshot would all have the same text.
   const laneLabels = new Map<Lane, string | null>();
-  const positions = messages.flatMap(({ flight, lane, words, clear }) => {
+  const positions = messages.flatMap(({ flight, lane, words, clear, mayCover, gaps = [] }) => {
     const progress = progressOf(flight, now);
     if (progress === null) return [];
     const part = mix(clear[0] ?? 0, clear.at(-1) ?? 1, progress);
     const point = pointOn(lane, part);
-    const usual = routes.labelAt(point, labelWidth(words ?? '', true));
+    const width = labelWidth(words ?? '', true);
+    const onLane = routes.labelAt(point, width);
+    const gap =
+      gaps.length === 0 || routes.isClear(onLane)
+        ? undefined
+        : least(gaps, (y) => Math.abs(y - point.y));
+    const usual = gap === undefined ? onLane : routes.labelAt({ ...point, y: gap }, width);
     const isOnText = textBox !== undefined && overlaps(usual, textBox);
     const box = isOnText ? { ...usual, x: textBox.x + textBox.width } : usual;
     const hasWords =
       words !== null &&
       laneLabels.get(lane) !== words &&
       taken.length < labels.length + LABELED_MAX &&
-      routes.isClear(box) &&
+      (mayCover === true || routes.isClear(box)) &&
       !taken.some((other) => overlaps(other, box));
     if (hasWords) {
       taken.push(box);

@@ -1,7 +1,7 @@
-// Renders a short status label for a store or Region, and the meter that some statuses have.
+// Renders a short status label for a store or Region.
 
 import type { ReactNode } from 'react';
-import type { Remark, Tone } from '../../../../projections/pictures/cluster/parts.ts';
+import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
 import { Icon, type IconName } from '../../../components/icon.tsx';
 
 const ICONS: Readonly<Record<string, IconName>> = {
@@ -26,17 +26,3 @@ export function RemarkWords({ remark: { kind, words, tone } }: { remark: Remark 
     </span>
   );
 }
-
-interface MeterProps {
-  readonly share: number;
-  readonly tone: Tone;
-  /** Where to draw a tick mark, as a fraction of the meter's length. */
-  readonly usual?: number;
-}
-
-export const Meter = ({ share, tone, usual }: MeterProps): ReactNode => (
-  <span className="remark-meter" data-tone={tone}>
-    <i style={{ width: `${100 * share}%` }} />
-    {usual !== undefined && <b style={{ left: `${100 * usual}%` }} />}
-  </span>
-);

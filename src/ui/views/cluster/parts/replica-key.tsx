@@ -6,7 +6,7 @@ import { codeWidth, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { TileModel } from '../../../../projections/pictures/cluster/cards.ts';
 import type { KeyState } from '../../../../projections/pictures/cluster/parts.ts';
-import { shortKey } from '../../../../projections/pictures/cluster/rows.ts';
+import { shortKey } from '../../../../projections/pictures/cluster/ranges.ts';
 import {
   nextWords,
   spokenTile,
@@ -17,7 +17,7 @@ import { series, shown } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { KeyTile } from '../../../drawing/key-tile.tsx';
 import { useIsAhead } from '../../../state/lesson/scene-store.ts';
-import { LOW_TILE } from '../layout/cards-layout.ts';
+import { LOW_TILE } from '../layout/tiles-layout.ts';
 import { clamp } from '../layout/layout.ts';
 import { namesOf, styleOf } from './place.ts';
 import type * as Faces from './topic-faces.tsx';
@@ -29,9 +29,7 @@ interface Props {
   readonly tile: TileModel;
   /** Relative to the card's corner. */
   readonly box: Box;
-  readonly namesOwner: boolean;
   readonly isSelected: boolean;
-  readonly isAfterSplit: boolean;
   /** A small tile has only the key's name. */
   readonly isSmall: boolean;
 }
@@ -54,24 +52,30 @@ const MARKS: Readonly<Record<KeyState, string>> = {
 /** Describes the progress of a write that is still only in the log. */
 function progressWords({ state, outcome, isCalm }: TileModel): string[] {
   if (isCalm || (state !== 'disk' && state !== 'memory')) return [];
-  return [outcome === 'doomed' ? t('not committed') : STATE_WORDS[state]()];
+  if (outcome === 'doomed') return [t('not committed')];
+  return [state === 'disk' ? t('in the log') : STATE_WORDS[state]()];
 }
 
 // Draws the key's name with a tag, its value, and a status line. `tile.role` (the key's role in its transaction) and
 // `tile.news` (the transaction's effect on it so far) are lists of wordings, of which the first that fits is used.
-function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
+function UsualFace({ tile, box }: Props): ReactNode {
   const { key, owner } = tile;
   const isFaded = tile.emphasis === 'weak';
   const isLow = box.height < LOW_TILE;
   const inner = box.width - 8;
-  const nameSize = !isFaded && box.height >= 72 && box.width >= 96 ? 16 : box.width < 60 ? 12 : 14;
+  const nameSize =
+    !isFaded && box.height >= 72 && box.width >= 96
+      ? 16
+      : box.width < 60 || (!isLow && box.height < 40)
+        ? 12
+        : 14;
   const letters = Math.floor((isLow ? inner * 0.6 : inner) / codeWidth('a', nameSize));
   const name = shortKey(printable(key) || shown(key), Math.max(3, letters));
   const widthBesideName = inner - codeWidth(name, nameSize) - 6;
   const role = useIsAhead('mark:primary') ? [] : tile.role;
-  const news = tile.news.find((words) => box.height >= 64 && textWidth(words, 14, true) <= inner);
-  const showsOwner = namesOwner && !isFaded && owner !== null && news !== tile.news[0];
-  const tags = showsOwner ? [...role.map((words) => `${owner} · ${words}`), owner] : role;
+  const news = tile.news.find((words) => box.height >= 60 && textWidth(words, 14, true) <= inner);
+  const showsOwner = !isFaded && owner !== null && news !== tile.news[0];
+  const tags = showsOwner ? [...role.map((words) => `${owner} · ${words}`), ...role, owner] : role;
   // If there is no room for the status line, show the lock's expiry in preference to its role.
   const expiry = tile.lock && news === undefined ? tile.news.slice(1) : [];
   // A long tag must stay clear of the padlock.
@@ -127,7 +131,7 @@ export function ReplicaKey(rawProps: Props): ReactNode {
   const props = isSecret
     ? { ...rawProps, tile: { ...rawProps.tile, isNextRead: false, news: [t('still locked')] } }
     : rawProps;
-  const { tile, box, isSelected, isAfterSplit, isSmall } = props;
+  const { tile, box, isSelected, isSmall } = props;
   const { key, space, state, next, lock, owner, print: caption } = tile;
   const pending = lock && next !== undefined ? `→${nextWords(next)}` : undefined;
   const role = useIsAhead('mark:primary') ? [] : tile.role;
@@ -140,40 +144,34 @@ export function ReplicaKey(rawProps: Props): ReactNode {
   const faces = use(TopicFaces);
   const Face = (isSmall ? faces?.SmallFace : isLarge ? faces?.PrintedFace : null) ?? UsualFace;
   return (
-    <>
-      {isSmall && tile.isAfterSplit && faces && <faces.Cut {...props} />}
-      <KeyTile
-        isButton
-        state={state}
-        lock={lock || tile.isLockLogged ? padlock : undefined}
-        tabIndex={-1}
-        style={styleOf(box)}
-        aria-label={spokenTile(tile)}
-        aria-description={
-          lock && series([pending, role[0], tile.news[0]].flatMap((it) => it || []))
-        }
-        aria-pressed={isSelected}
-        title={`${spokenTile(tile)} ${pending ?? ''}`.trim()}
-        data-key={key}
-        data-space={space}
-        data-mark={tile.outcome === 'decided' ? 'decided' : MARKS[state]}
-        data-names={namesOf(
-          tile.isNamesake !== true && `key:${key}`,
-          tile.decides && 'mark:primary',
-          (lock !== undefined || caption?.kind === 'none') && `lock:${key}`,
-          lock !== undefined && `txn:${owner}`,
-          isRecord && 'mark:records',
-        )}
-        data-record={isRecord ? caption.kind : undefined}
-        data-result={tile.outcome ?? undefined}
-        data-calm={tile.isCalm}
-        data-quiet={tile.emphasis === 'weak' || undefined}
-        data-low={box.height < LOW_TILE || undefined}
-      >
-        {isAfterSplit && !(isSmall && tile.isAfterSplit) && <i className="tile-split" />}
-        <Face {...props} />
-        {tile.check && faces && <faces.CheckAbove {...props} />}
-      </KeyTile>
-    </>
+    <KeyTile
+      isButton
+      state={state}
+      lock={lock || tile.isLockLogged ? padlock : undefined}
+      tabIndex={-1}
+      style={styleOf(box)}
+      aria-label={spokenTile(tile)}
+      aria-description={lock && series([pending, role[0], tile.news[0]].flatMap((it) => it || []))}
+      aria-pressed={isSelected}
+      title={`${spokenTile(tile)} ${pending ?? ''}`.trim()}
+      data-key={key}
+      data-space={space}
+      data-mark={tile.outcome === 'decided' ? 'decided' : MARKS[state]}
+      data-names={namesOf(
+        tile.isNamesake !== true && `key:${key}`,
+        tile.decides && 'mark:primary',
+        (lock !== undefined || caption?.kind === 'none') && `lock:${key}`,
+        lock !== undefined && `txn:${owner}`,
+        isRecord && 'mark:records',
+      )}
+      data-record={isRecord ? caption.kind : undefined}
+      data-result={tile.outcome ?? undefined}
+      data-calm={tile.isCalm}
+      data-quiet={tile.emphasis === 'weak' || undefined}
+      data-low={box.height < LOW_TILE || undefined}
+    >
+      <Face {...props} />
+      {tile.check && faces && <faces.CheckAbove {...props} />}
+    </KeyTile>
   );
 }

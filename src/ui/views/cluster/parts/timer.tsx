@@ -1,4 +1,4 @@
-// Shows a replica's election timer or lease as a bar along its card's edge, with the remaining time as text.
+// Shows the time left on a replica's election timer or lease as text and, in the ring, as a bar along its card's edge.
 
 import { useRef, type ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
@@ -16,7 +16,8 @@ import { useShown } from '../../../state/cluster/live.ts';
 interface Props {
   readonly card: CardModel;
   /** Whether to show leases and all election timers. Otherwise a timer appears only when heartbeats are overdue. */
-  readonly showsAlways: boolean;
+  readonly showsAlways?: boolean;
+  readonly hasBar?: boolean;
   /** The width available for the text. */
   readonly room: number;
 }
@@ -29,14 +30,14 @@ function wordings({ kind, left }: TimeLeft, canOmitLabel: boolean): string[] {
 }
 
 /** The timer is updated outside React, because every heartbeat resets it. */
-export function Timer({ card, showsAlways, room }: Props): ReactNode {
+export function Timer({ card, showsAlways = false, hasBar, room }: Props): ReactNode {
   const { store, region, status, notes } = card;
   const source = useShown();
   const bar = useRef<HTMLElement>(null);
   const label = useRef<HTMLElement>(null);
   const drawnShare = useRef(0);
   useMotion((now) => {
-    if (bar.current === null || label.current === null) return;
+    if (label.current === null) return;
     const replica = source.world.replicas[store]?.[region];
     const time = replica === undefined ? null : timeLeft(source.world, replica, now, showsAlways);
     // Show no countdown text for a candidate, which is already asking for votes and shows their count instead.
@@ -45,7 +46,7 @@ export function Timer({ card, showsAlways, room }: Props): ReactNode {
     const words = hasWords ? fitting(wordings(time, notes.length === 0), 14, room) : '';
     setText(label.current, words);
     const { share = 0, kind = '' } = time ?? {};
-    if (share === drawnShare.current) return;
+    if (bar.current === null || share === drawnShare.current) return;
     keepSmooth();
     drawnShare.current = share;
     bar.current.style.scale = `${share} 1`;
@@ -53,7 +54,7 @@ export function Timer({ card, showsAlways, room }: Props): ReactNode {
   });
   return (
     <>
-      <i ref={bar} className="replica-timer" data-names={`timer:${store}`} />
+      {hasBar && <i ref={bar} className="replica-timer" data-names={`timer:${store}`} />}
       <span ref={label} className="replica-time" />
     </>
   );

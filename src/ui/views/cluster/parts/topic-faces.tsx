@@ -8,15 +8,13 @@ import {
   lengthInLetters,
   textWidth,
 } from '../../../../language/text-width.ts';
-import { t } from '../../../../language/translate.ts';
 import type { TileModel } from '../../../../projections/pictures/cluster/cards.ts';
-import { shortKey } from '../../../../projections/pictures/cluster/rows.ts';
+import { shortKey } from '../../../../projections/pictures/cluster/ranges.ts';
 import { valuesOf } from '../../../../projections/pictures/cluster/tile-words.ts';
 import { shown } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useIsAhead } from '../../../state/lesson/scene-store.ts';
 import { clamp } from '../layout/layout.ts';
-import { CUT_HEIGHT } from '../layout/topic-tiles.ts';
 
 interface Props {
   readonly tile: TileModel;
@@ -86,16 +84,6 @@ export function PrintedFace(props: Props): ReactNode {
       ))}
       {hasCheck && <Check {...props} />}
     </span>
-  );
-}
-
-export function Cut({ tile, box }: Props): ReactNode {
-  return (
-    <p className="tile-cut" style={{ top: box.y - CUT_HEIGHT - 1, height: CUT_HEIGHT }}>
-      <span className="ellipsis" data-names="mark:cut">
-        {t('cut before {key}', { key: shortKey(shown(tile.key), box.width < 50 ? 4 : 12) })}
-      </span>
-    </p>
   );
 }
 

@@ -1,4 +1,4 @@
-// Draws each store's queue and CPU bar, their labels in the gutter, and the note on Loom's simulated costs.
+// Draws each store's processor bar and queue in its row's header, their labels, and the note on Loom's simulated costs.
 
 import { Fragment, memo, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
@@ -7,78 +7,67 @@ import { t } from '../../../../language/translate.ts';
 import type { StoreTraffic } from '../../../../projections/pictures/cluster/traffic-picture.ts';
 import {
   costWordings,
-  COUNTED,
   percentWords,
   storeWords,
 } from '../../../../projections/pictures/cluster/traffic/traffic-words.ts';
 import { FULL } from '../../../../projections/state/bottleneck.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
-import type { Box } from '../../../drawing/geometry.ts';
-import { boundingBox } from '../layout/glide.ts';
-import { boxIn, LABEL_HEIGHT, marginOf } from '../layout/layout.ts';
+import { boundingBox, type Box } from '../../../drawing/geometry.ts';
+import { COLUMN_HEAD, COST_NOTE, NAME_WIDTH } from '../grid/grid-layout.ts';
+import { boxIn, idOf, isNarrow } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
 import { styleOf } from '../parts/place.ts';
-import { isCountBeside, LONG_QUEUE, Queue } from './queue.tsx';
-import { NOTE, PILE, queueId } from './traffic-layout.ts';
+import { LONG_QUEUE, Queue } from './queue.tsx';
 
 export function StoreLoads({
-  overview: { traffic, faults },
+  overview: { traffic, heads },
   layout: { plan, boxes },
 }: DrawnCluster): ReactNode {
   if (!traffic?.cost) return null;
-  const x = marginOf(plan.width);
-  const queues = boundingBox(plan.stores.map((store) => boxIn(boxes, queueId(store))));
-  const stores = boundingBox(plan.stores.map((store) => boxIn(boxes, store)));
-  const width = plan.width - 2 * x - plan.gutter;
-  const note = { x: x + plan.gutter, y: stores.y + stores.height, width, height: NOTE };
+  const narrow = isNarrow(plan.width);
+  const names = narrow ? NAME_WIDTH.phone : NAME_WIDTH.usual;
+  const rows = boundingBox(plan.stores.map((store) => boxIn(boxes, store)));
+  const note = { ...rows, y: rows.y + rows.height + 2, height: COST_NOTE };
+  const labelY = boxIn(boxes, idOf.column(plan.ranges[0]?.startKey ?? '')).y + COLUMN_HEAD - 19;
   const longest = Math.max(...Object.values(traffic.stores).map(({ waiting }) => waiting));
   return (
     <div className="store-loads">
-      {plan.gutter > 0 && (
-        <div aria-hidden="true">
-          <p style={{ left: x, top: queues.y + queues.height - 24 }}>{t('Waiting')}</p>
-          <p style={{ left: x, top: stores.y + 25 }}>{t('Busy')}</p>
-        </div>
-      )}
-      {Object.entries(traffic.stores).map(([store, load]) => (
-        <Fragment key={store}>
-          <Queue
-            store={store}
-            hasMargin={plan.gutter > 0}
-            isLaneTaken={faults.length > 0}
-            queued={load.waiting}
-            keyWaits={load.keyWaits}
-            isMarked={load.waiting >= Math.min(LONG_QUEUE, longest)}
-            box={boxIn(boxes, queueId(store))}
-          />
-          <Bar store={store} traffic={load} box={boxIn(boxes, store)} />
-        </Fragment>
-      ))}
+      <div aria-hidden="true">
+        <p style={{ left: rows.x + 8, top: labelY }}>{t('Busy')}</p>
+        <p style={{ right: plan.width - rows.x - plan.storeHead + 8, top: labelY }}>
+          {t('Waiting')}
+        </p>
+      </div>
+      {Object.entries(traffic.stores).map(([store, load]) => {
+        const row = boxIn(boxes, store);
+        const { work = [], remark } = heads.find(({ node }) => node === store) ?? {};
+        const height = Math.min(row.height - 2, 64);
+        const y = row.y + (row.height - height) / 2;
+        // A fault or a refusal takes the line below the store's name, so the bar moves to the row's edge.
+        const isLineTaken = Boolean(remark) || work[0]?.kind === 'refused' || narrow;
+        const bar = isLineTaken
+          ? { x: row.x + 8, y: row.y + row.height - 4, width: names - 16, height: 4 }
+          : { x: row.x + 8, y: row.y + row.height / 2 + 7, width: names - 54, height: 8 };
+        return (
+          <Fragment key={store}>
+            <Queue
+              store={store}
+              queued={load.waiting}
+              keyWaits={load.keyWaits}
+              isMarked={load.waiting >= Math.min(LONG_QUEUE, longest)}
+              work={work.filter(({ kind }) => kind === 'work').map(({ words }) => words)}
+              box={{ x: row.x + names, y, width: plan.storeHead - names - 6, height }}
+            />
+            <Bar store={store} traffic={load} box={bar} />
+          </Fragment>
+        );
+      })}
       <p className="traffic-costs" style={styleOf(note)}>
-        {fitting(costWordings(traffic.cost), 12, width)}
+        {fitting(costWordings(traffic.cost), 12, rows.width)}
       </p>
     </div>
   );
 }
-
-/**
- * Returns the areas that message labels must avoid. A count extends into the space where messages are drawn if it is
- * above its pile, or if it names a key and so may take two lines.
- */
-export const countBoxes = ({
-  overview: { traffic },
-  layout: { plan, boxes },
-}: DrawnCluster): Box[] =>
-  plan.stores.flatMap((store) => {
-    const box = boxes.get(queueId(store));
-    const load = traffic?.stores[store];
-    if (box === undefined || load === undefined) return [];
-    const hasKeyCount = load.keyWaits.count >= COUNTED;
-    if (!isCountBeside(plan.gutter > 0, box))
-      return hasKeyCount || load.waiting >= COUNTED ? { ...box, y: box.y - LABEL_HEIGHT } : [];
-    const y = box.y + box.height - PILE;
-    return hasKeyCount ? { ...box, x: box.x + box.width / 4, y, height: PILE } : [];
-  });
 
 interface BarProps {
   readonly store: NodeId;
@@ -91,7 +80,7 @@ const Bar = memo(function Bar({ store, traffic, box }: BarProps): ReactNode {
   return (
     <div
       className="store-bar"
-      style={styleOf({ x: box.x + 7, y: box.y + 28, width: box.width - 14, height: 12 })}
+      style={styleOf(box)}
       role="img"
       aria-label={storeWords(store, traffic)}
       data-mark="busy"
@@ -100,7 +89,7 @@ const Bar = memo(function Bar({ store, traffic, box }: BarProps): ReactNode {
     >
       <i style={{ width: `${serving}%` }} />
       <i style={{ width: `${copying}%` }} />
-      {box.width >= 84 && (
+      {box.height > 4 && (
         <span data-full={busy >= FULL * 100 || undefined}>{percentWords(busy)}</span>
       )}
     </div>

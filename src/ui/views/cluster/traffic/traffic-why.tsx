@@ -3,15 +3,16 @@
 import type { ComponentProps, ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import { useRoute } from '../../../navigation/navigate.ts';
+import { isEmbedScreen } from '../../../navigation/opening-query.ts';
 import { useLive } from '../../../state/cluster/live.ts';
 import { useScene } from '../../../state/lesson/scene-store.ts';
-import { useIsFixed } from '../parts/row-name.tsx';
+import { useDetached } from '../../../state/selection/detached.ts';
 
 /** Checks whether the “Why?” panel is available. Presentation mode has it only in challenges, which keep their usual screen. */
 function useHasWhy(): boolean {
   const isPresent = useRoute(({ present }) => present === true);
   const isChallenge = useScene(({ scene }) => Boolean(scene?.challenge));
-  return !useIsFixed() && (!isPresent || isChallenge);
+  return useDetached() === null && !isEmbedScreen() && (!isPresent || isChallenge);
 }
 
 interface Props extends Pick<ComponentProps<'span'>, 'style' | 'tabIndex' | 'title' | 'children'> {

@@ -37,7 +37,7 @@ export function FreshnessView(props: ViewProps): ReactNode {
   const lesson = useLessonOptions();
   // Draw the cluster from the same trial run as the lanes, because the live cluster catches up only after the drag stops.
   const run = useTriedRun();
-  const trial = useMemo(() => run && { world: run.world, at: run.now, openRow() {} }, [run]);
+  const trial = useMemo(() => run && { world: run.world, at: run.now }, [run]);
   const facts = useFacts(FRESHNESS, useFigureOptions('freshness')) as FreshnessFacts;
   const replicas = facts.showsReplicas ? facts.replicas.length : 0;
   const spare = height - MIN_HEIGHTS.cluster - MIN_HEIGHTS.lanes - replicas * MIN_HEIGHTS.replica;
@@ -52,7 +52,6 @@ export function FreshnessView(props: ViewProps): ReactNode {
               {...(facts.detour && { arrows: arrowsOf(facts.detour) })}
               width={width}
               height={top}
-              region={null}
               marksNews={false}
             />
           </div>

@@ -19,7 +19,7 @@ import {
   requestRemark,
   type CardRemark,
 } from '../../../../projections/pictures/figures/majority/majority-words.ts';
-import { rowNames } from '../../../../projections/pictures/cluster/rows.ts';
+import { rangeNames } from '../../../../projections/pictures/cluster/ranges.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { Icon } from '../../../components/icon.tsx';
@@ -145,7 +145,7 @@ function MajorityDrawing(props: Props): ReactNode {
     <div className="majority" style={style}>
       {heading && bounds && (
         <HtmlMarkable refs={[`region:r${region}`]} className="majority-heading" aria-hidden="true">
-          <RegionName keys={rowNames(bounds)[0] ?? ''} region={region}>
+          <RegionName keys={rangeNames(bounds)[0] ?? ''} region={region}>
             {heading.about && <span>· {heading.about}</span>}
           </RegionName>
         </HtmlMarkable>

@@ -7,7 +7,7 @@ import {
   isSplitAfter,
   type MergeFacts,
 } from '../../../../projections/pictures/figures/merge/merge-facts.ts';
-import { rowNames } from '../../../../projections/pictures/cluster/rows.ts';
+import { rangeNames } from '../../../../projections/pictures/cluster/ranges.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import type { Micros, RegionId } from '../../../../tikv/ids.ts';
 import { around, centreOf, grown, corridorOf, type Box } from '../../../drawing/geometry.ts';
@@ -54,7 +54,7 @@ function takenBy(
 /** The size of each variant of `RegionName`, based on the measurements in its style sheet. */
 function namesOf({ bounds, region, isMarked }: PlacedBox, narrow: boolean) {
   const sizes = narrow ? [14, 12] : [...(isMarked ? [24] : []), 19, 16, 14];
-  return rowNames(bounds).flatMap((keys) =>
+  return rangeNames(bounds).flatMap((keys) =>
     sizes.flatMap((size) => {
       const first = textWidth(keys, 1.07 * size) + 2;
       const second = textWidth(t('Region {region}', { region }), size, true);

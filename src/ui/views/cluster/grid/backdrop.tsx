@@ -1,0 +1,73 @@
+// Draws what lies behind the grid's cards: the tint of a column that is in trouble or pointed at, and a key to the marks.
+
+import type { ReactNode } from 'react';
+import { fitting } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import { boxIn, idOf } from '../layout/layout.ts';
+import { styleOf } from '../parts/place.ts';
+import type { ShapeProps } from '../picture-shape.ts';
+import { cardSpace } from './card-space.ts';
+import { COLUMN_HEAD, NAME_WIDTH } from './grid-layout.ts';
+
+export function ColumnBands({ layout: { plan, boxes }, remarks, opening }: ShapeProps): ReactNode {
+  const isAlone = plan.ranges.length === 1;
+  return plan.ranges.map(({ region, startKey, space: keySpace }, i) => {
+    const { kind, tone } = remarks[region] ?? {};
+    const isTinted = !isAlone && (tone === 'fault' || tone === 'election');
+    const isPointedAt = opening.pointedAt.includes(region);
+    // A dashed border divides the raw keys from the transactional ones.
+    const beginsSpace = i > 0 && keySpace !== plan.ranges[i - 1]?.space;
+    if (!isTinted && !isPointedAt && !beginsSpace) return null;
+    const column = boxIn(boxes, idOf.column(startKey));
+    const { x, width, size } = cardSpace(plan, startKey);
+    const margin = size === 'disc' || size === 'stripe' ? 1 : 4;
+    const box = {
+      x: x - margin,
+      y: column.y - 2,
+      width: width + 2 * margin,
+      height: column.height + 4,
+    };
+    return (
+      <div
+        key={startKey}
+        className="column-band"
+        style={styleOf(box)}
+        data-tone={isTinted ? tone : undefined}
+        data-begins={beginsSpace || undefined}
+        data-mark={kind === 'hot' ? 'heat' : undefined}
+        data-names={`region:r${region}`}
+      />
+    );
+  });
+}
+
+/** Names the marks that have no room for words, in the corner above the stores' names. */
+export function MarksKey({
+  overview,
+  layout: { plan, boxes, ranges },
+  options,
+}: ShapeProps): ReactNode {
+  const { y } = boxIn(boxes, idOf.column(plan.ranges[0]?.startKey ?? ''));
+  const isTaken = options.hasCorner && y < 60;
+  if (plan.storeHead < NAME_WIDTH.usual || isTaken || plan.detail === 'plain') return null;
+  const sizes = ranges.map(({ startKey }) => cardSpace(plan, startKey).size);
+  const hasSigns = sizes.some((size) => size === 'disc' || size === 'marks');
+  const { x } = boxIn(boxes, plan.stores[0] ?? '');
+  const item = (mark: string, ...wordings: string[]): ReactNode => (
+    <span>
+      <i data-key-to={mark} />
+      {fitting([...wordings, ''], 11.5, NAME_WIDTH.usual - 16)}
+    </span>
+  );
+  return (
+    <p
+      className="marks-key"
+      style={styleOf({ x, y, width: plan.storeHead - 4, height: COLUMN_HEAD })}
+      aria-hidden="true"
+    >
+      {hasSigns && item('leader', t('leader'))}
+      {!overview.traffic && item('timer', t('election timer'))}
+      {sizes.some((size) => size !== 'disc') && item('commit', t('committed'))}
+    </p>
+  );
+}

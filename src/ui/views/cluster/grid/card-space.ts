@@ -1,0 +1,230 @@
+// Decides how much a replica's card shows in a column of the grid, and where: its role, its log and its keys, from left to
+// right. All the cards of a column get the same space, so that each log index is at the same place on every replica.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { Capacity } from '../../../../projections/pictures/cluster/cards.ts';
+import type { Size } from '../../../components/use-size.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { boxIn, clamp, idOf, isNarrow, NOWHERE, type PicturePlan } from '../layout/layout.ts';
+import { LOW_TILE, SMALL_TILE, TILE_GAP } from '../layout/tiles-layout.ts';
+
+/**
+ * - `line`: the role, the log and the tiles, side by side
+ * - `stacked`: the same, with the log above the tiles
+ * - `marks`: the disc, the log as marks, and one line of text, with tiles below if the row is tall
+ * - `disc`: only the disc
+ * - `stripe`: no card, but a stripe on a canvas
+ */
+export type CardSize = 'line' | 'stacked' | 'marks' | 'disc' | 'stripe';
+
+/** The least column width for each size. */
+export const LEAST_WIDTH = { disc: 29, marks: 84, wide: 240, line: 660 };
+/** The space between a row's edge and its cards. */
+export const ROW_INSET = 2;
+/** A card that is at least this tall has its role written below its disc. */
+const TALL = 74;
+const MARK_WIDTH = 13;
+
+/** The boxes are relative to the card's corner. */
+export interface CardSpace extends Size {
+  readonly size: CardSize;
+  /** The card's left edge in the picture. */
+  readonly x: number;
+  /** The free width left of the card, in which its replicas' messages travel. */
+  readonly gutter: number;
+  /** The area around the disc, which has the role's color. */
+  readonly head: Size;
+  readonly disc: Box;
+  readonly log: Box;
+  readonly cellWidth: number;
+  readonly isLogNamed: boolean;
+  /** Where the card's notes go. A `tag` lies on the card's border, and a `caption` shows the role if there is no note. */
+  readonly note: Box & { readonly kind: 'below' | 'tag' | 'caption' };
+  readonly data: Box;
+  readonly perLine: number;
+  readonly lines: number;
+}
+
+type Inside = Omit<CardSpace, keyof Size | 'size' | 'x' | 'gutter' | 'perLine' | 'lines'>;
+
+const discIn = (width: number, y: number, size: number): Box => ({
+  x: (width - size) / 2,
+  y,
+  width: size,
+  height: size,
+});
+
+const hasTiles = ({ topic }: PicturePlan): boolean => topic !== 'stores' && topic !== 'load';
+
+function discOnly({ width, height }: Size): Inside {
+  const size = Math.min(width, height - 4, 30);
+  return {
+    head: { width, height },
+    disc: discIn(width, (height - size) / 2, size),
+    log: NOWHERE,
+    cellWidth: MARK_WIDTH,
+    isLogNamed: false,
+    note: { ...NOWHERE, kind: 'caption' },
+    data: NOWHERE,
+  };
+}
+
+function withMarks(plan: PicturePlan, { width, height }: Size): Inside {
+  const hasData = hasTiles(plan) && height >= 82;
+  const band = hasData ? 42 : Math.min(height, 60);
+  const top = hasData ? 0 : (height - band) / 2;
+  const size = Math.min(band - 6, width < 130 ? 22 : 28);
+  const head = { width: size + (width < 130 ? 6 : 12), height: hasData ? band : height };
+  const x = head.width + 4;
+  const marks = band < 38 ? 8 : 13;
+  const y = top + (band - marks - 19) / 2;
+  return {
+    head,
+    disc: discIn(head.width, top + (band - size) / 2, size),
+    log: { x, y: y + 1, width: width - x - 5, height: marks },
+    cellWidth: width < 130 ? 10 : MARK_WIDTH,
+    isLogNamed: false,
+    note: { kind: 'caption', x, y: y + marks + 3, width: width - x - 3, height: 16 },
+    data: hasData ? { x: 5, y: band + 4, width: width - 10, height: height - band - 9 } : NOWHERE,
+  };
+}
+
+function tallHead({ topic, width }: PicturePlan, height: number): Pick<Inside, 'head' | 'disc'> {
+  const head = { width: topic === 'sizes' ? 96 : isNarrow(width) ? 68 : 82, height };
+  const size = Math.min(height - 30, height > 120 ? 56 : 50);
+  return { head, disc: discIn(head.width, (height - size - 21) / 2, size) };
+}
+
+function stacked(plan: PicturePlan, { width, height }: Size): Inside {
+  const { head, disc } = tallHead(plan, height);
+  const body = { x: head.width + 7, width: width - head.width - 14 };
+  const isLogNamed = !plan.favorsKeys && height >= 82;
+  const isTall = isLogNamed && height >= 116;
+  const logHeight = plan.topic === 'sizes' ? 0 : isTall ? 40 : isLogNamed ? 25 : 11;
+  const y = logHeight === 0 ? 6 : logHeight + 13;
+  return {
+    head,
+    disc,
+    log: logHeight === 0 ? NOWHERE : { ...body, y: 7, height: logHeight },
+    cellWidth: isTall ? 68 : isLogNamed ? 86 : MARK_WIDTH,
+    isLogNamed,
+    note: { ...body, kind: 'tag', y: height - 9, height: 18 },
+    data: { ...body, y, height: height - y - 8 },
+  };
+}
+
+/** Returns the width of the tiles in a line. The log gets the rest. */
+function dataWidth(plan: PicturePlan, free: number, height: number): number {
+  if (!hasTiles(plan)) return plan.topic === 'stores' ? Math.min(170, free * 0.4) : 0;
+  if (plan.topic === 'sizes') return free;
+  if (plan.detail === 'plain' || plan.topic === 'locks') return free - Math.min(150, free * 0.2);
+  const tileWidth = tileWidthOf(plan, height);
+  const share = plan.favorsKeys ? 0.55 : 0.42;
+  return clamp(1, Math.floor((free * share) / tileWidth), 5) * tileWidth;
+}
+
+function inLine(plan: PicturePlan, { width, height }: Size): Inside {
+  const isTall = height >= TALL;
+  const size = Math.min(height - 4, 40);
+  const low = { width: size + 12, height };
+  const { head, disc } = isTall
+    ? tallHead(plan, height)
+    : { head: low, disc: discIn(low.width, (height - size) / 2, size) };
+  // A low card writes its role beside its disc, if the log and the tiles can spare the width.
+  const caption = isTall || width < 400 ? 0 : width < 600 ? 78 : 104;
+  const x = head.width + caption + 7;
+  const free = width - x - 7;
+  const dataHeight = isTall ? height - 18 : height - 8;
+  const data = dataWidth(plan, free, dataHeight);
+  const logWidth = Math.max(0, free - data - (data > 0 ? 20 : 0));
+  const isLogNamed = plan.detail !== 'plain' && plan.topic !== 'load' && logWidth >= 136;
+  const named = isTall ? clamp(34, height - 48, 58) : Math.min(50, height - 8);
+  // Without a caption, a low card puts its note below the marks, as a narrow card does.
+  const sharesHeight = !isLogNamed && !isTall && caption === 0 && logWidth >= 56;
+  const logHeight = isLogNamed
+    ? named
+    : sharesHeight
+      ? clamp(8, height - 26, 13)
+      : Math.min(18, height - 12);
+  const y = (height - logHeight - (sharesHeight ? 17 : 0)) / 2;
+  const log = { x, y, width: logWidth, height: logHeight };
+  const below = {
+    kind: 'below',
+    x,
+    y: log.y + logHeight + 3,
+    width: logWidth,
+    height: 18,
+  } as const;
+  const beside = { kind: 'caption', x: head.width + 5, y: 0, width: caption, height } as const;
+  const shared = { ...below, kind: 'caption', width: logWidth + 6, height: 15 } as const;
+  const tag = { kind: 'tag', x, y: height - 9, width: free, height: 18 } as const;
+  return {
+    head,
+    disc,
+    log,
+    cellWidth: isLogNamed ? (logHeight >= 34 ? 68 : 86) : MARK_WIDTH + 3,
+    isLogNamed,
+    note: caption > 0 ? beside : sharesHeight ? shared : isTall && logWidth >= 160 ? below : tag,
+    data: { x: width - 7 - data, y: (height - dataHeight) / 2, width: data, height: dataHeight },
+  };
+}
+
+/** The least width of a tile, including its gap. */
+function tileWidthOf({ topic, favorsKeys, detail }: PicturePlan, height: number): number {
+  if (topic === 'sizes') return SMALL_TILE.width;
+  // A low tile shows its name and value side by side, and a transaction's tile has a lock to describe.
+  return height < LOW_TILE ? 104 : favorsKeys && detail !== 'plain' ? 124 : 92;
+}
+
+function sizeOf(plan: PicturePlan, width: number, height: number): CardSize {
+  if (width < LEAST_WIDTH.disc) return 'stripe';
+  if (width < LEAST_WIDTH.marks) return 'disc';
+  if (width < LEAST_WIDTH.wide) return 'marks';
+  if (!hasTiles(plan)) return width < 360 ? 'marks' : 'line';
+  return width < LEAST_WIDTH.line && height >= TALL ? 'stacked' : 'line';
+}
+
+const INSIDES = { line: inLine, stacked, marks: withMarks };
+
+export function cardSpace(plan: PicturePlan, startKey: Bytes): CardSpace {
+  const column = boxIn(plan.boxes, idOf.column(startKey));
+  const height = boxIn(plan.boxes, plan.stores[0] ?? '').height - 2 * ROW_INSET;
+  const size = sizeOf(plan, column.width, height);
+  const isWide = size === 'line' || size === 'stacked';
+  // The gutter grows with the column, so that nothing jumps during a glide.
+  const gutter = isWide
+    ? clamp(isNarrow(plan.width) ? 10 : 18, (column.width - 640) * 0.6, 116)
+    : 0;
+  const width = column.width - gutter - (isWide ? 12 : size === 'marks' ? 8 : 3);
+  const inside =
+    size === 'disc' || size === 'stripe'
+      ? discOnly({ width, height })
+      : INSIDES[size](plan, { width, height });
+  const { data } = inside;
+  const tileWidth =
+    size === 'marks' && plan.topic !== 'sizes' ? 64 : tileWidthOf(plan, data.height);
+  const lineHeight = plan.topic === 'sizes' ? SMALL_TILE.height : plan.favorsKeys ? 68 : 45;
+  return {
+    ...inside,
+    size,
+    x: column.x + gutter,
+    gutter,
+    width,
+    height,
+    perLine:
+      data.width > 0 && hasTiles(plan)
+        ? Math.max(1, Math.floor((data.width + TILE_GAP) / tileWidth))
+        : 0,
+    lines: Math.max(1, Math.floor((data.height + TILE_GAP) / lineHeight)),
+  };
+}
+
+export function capacityIn(plan: PicturePlan, startKey: Bytes): Capacity | null {
+  const { size, log, cellWidth, perLine, lines } = cardSpace(plan, startKey);
+  if (size === 'stripe') return null;
+  const tiles = perLine * lines;
+  const cells = Math.min(24, Math.floor(log.width / cellWidth));
+  if (plan.topic === 'sizes') return { tiles, cells, perCut: lines };
+  // A lesson about locks has up to three keys, and none may be left out.
+  return { tiles: plan.topic === 'locks' && tiles > 0 ? Math.max(3, tiles) : tiles, cells };
+}

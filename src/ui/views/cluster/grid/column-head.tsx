@@ -1,0 +1,253 @@
+// Draws the head of a column: its key range, the meter that fills toward its split, and its state. A wide column also
+// names its Region, and numbers the entries of its logs.
+
+import { memo, type ReactNode } from 'react';
+import { equalPlain } from '../../../../base/plain.ts';
+import { fitted, fitting, textWidth } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import type { DrawnRange } from '../../../../projections/pictures/cluster/cards.ts';
+import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
+import { borderText, rangeNames } from '../../../../projections/pictures/cluster/ranges.ts';
+import { series } from '../../../../projections/state/format.ts';
+import type { RegionFill } from '../../../../projections/topics/cluster/region-fill.ts';
+import { moreWords } from '../parts/card-parts.tsx';
+import { styleOf } from '../parts/place.ts';
+import type { CardSpace } from './card-space.ts';
+import { COLUMN_HEAD } from './grid-layout.ts';
+
+export interface ColumnHeadProps {
+  readonly range: DrawnRange;
+  readonly space: CardSpace;
+  readonly y: number;
+  readonly remark: Remark | undefined;
+  readonly isFullest: boolean;
+  /** Whether the column is wider than the rest, or null if it can be neither opened nor closed. */
+  readonly isOpen: boolean | null;
+  readonly isSelected: boolean;
+  /** Whether to leave out terms and indexes. */
+  readonly isPlain: boolean;
+  /** Whether to leave out the Region's id and size. */
+  readonly hidesRegion: boolean;
+  /** Whether the Region's id and the number of hidden keys are buttons. */
+  readonly isLive: boolean;
+}
+
+/** Alternative wordings of how full a Region is, from longest to shortest. */
+export function fillWordings({ count, limit, unit, share }: RegionFill): string[] {
+  const percent = t('{percent}% full', { percent: Math.floor(100 * Math.min(1, share)) });
+  const amount = {
+    keys: t('{count, number} of {limit, number} keys', { count, limit }),
+    rows: t('{count, number} of {limit, number} rows', { count, limit }),
+    bytes: percent,
+  }[unit];
+  if (share >= 1) return [t('{amount}: due to split', { amount }), amount, percent];
+  const long =
+    unit === 'bytes'
+      ? t('{amount}, splits when full', { amount })
+      : t('{amount}, then it splits', { amount });
+  return [long, amount, percent];
+}
+
+function nameOf(range: DrawnRange, { size, width }: CardSpace): { text: string; size: number } {
+  if (size !== 'disc')
+    return fitted(rangeNames(range), [13, 14], size === 'marks' ? width : width * 0.45);
+  const starts = [9, 5, 4, 3].map((letters) => borderText(range.startKey, letters) ?? t('first'));
+  return { text: fitting([...starts, ''], 11.5, width), size: 12 };
+}
+
+function cutWordings({ cuts: [cut] }: DrawnRange): string[] {
+  const key = cut === undefined ? null : borderText(cut, 12);
+  return key === null ? [] : [t('cut before {key}', { key }), t('splitting')];
+}
+
+export const ColumnHead = memo(function ColumnHead(props: ColumnHeadProps): ReactNode {
+  const { range, space, remark, isOpen, hidesRegion } = props;
+  const { region, startKey, fill } = range;
+  const isWide = space.size === 'line' || space.size === 'stacked';
+  const name = nameOf(range, space);
+  const keys = rangeNames(range)[0] ?? '';
+  const hint = isOpen
+    ? t('{keys}: close this Region', { keys })
+    : t('{keys}: open this Region', { keys });
+  const facts = [
+    keys,
+    ...(hidesRegion ? [] : [t('Region {region}', { region }), fill ? fillWordings(fill)[0] : '']),
+    range.membership,
+    remark?.words,
+  ];
+  const label = series(facts.flatMap((it) => it || []));
+  const box = { x: space.x, y: props.y, width: space.width, height: COLUMN_HEAD };
+  return (
+    <div
+      className="column-head"
+      role="columnheader"
+      style={styleOf(box)}
+      aria-label={label}
+      title={label}
+      data-size={space.size}
+    >
+      <p className="column-title">
+        {isOpen === null ? (
+          <strong style={{ fontSize: name.size }}>{name.text}</strong>
+        ) : (
+          <button
+            type="button"
+            className="column-keys"
+            style={{ fontSize: name.size }}
+            tabIndex={-1}
+            aria-label={hint}
+            aria-expanded={isOpen}
+            title={isWide ? hint : label}
+            data-range={startKey}
+          >
+            {name.text}
+          </button>
+        )}
+        {isWide && (
+          <Details {...props} room={space.width - textWidth(name.text, name.size, true)} />
+        )}
+      </p>
+      {fill && !hidesRegion && <Meter {...props} fill={fill} />}
+      {isWide && <Ruler {...props} />}
+      {space.size === 'marks' && <State {...props} />}
+    </div>
+  );
+}, equalPlain);
+
+/** Chooses the words beside a wide column's name, as far as they fit. Its state comes first. */
+function detailsOf({ range, remark, hidesRegion }: ColumnHeadProps, width: number) {
+  const { region, fill, membership } = range;
+  let room = width;
+  const take = (wordings: readonly string[]): string => {
+    const words = fitting([...wordings, ''], 14, room - 10);
+    room -= words === '' ? 0 : textWidth(words, 14, true) + 10;
+    return words;
+  };
+  const cut = take(cutWordings(range));
+  const state = take(remark && cut === '' ? [remark.words] : []);
+  const members = take(membership === null ? [] : [membership]);
+  const id = hidesRegion ? [] : [t('Region {region}', { region })];
+  const amounts = fill && !hidesRegion ? fillWordings(fill) : [];
+  // The id gives way to a short wording of the size, but not to the longest.
+  const idFirst = take(textWidth(`${id[0]}  ${amounts[1]}`, 14, true) < room - 20 ? id : []);
+  const amount = take(amounts);
+  return { cut, state, members, amount, idWords: idFirst || take(id) };
+}
+
+function Details(props: ColumnHeadProps & { readonly room: number }): ReactNode {
+  const { remark } = props;
+  const { region } = props.range;
+  const { cut, state, members, amount, idWords } = detailsOf(props, props.room);
+  return (
+    <>
+      {idWords && props.isLive ? (
+        <button type="button" tabIndex={-1} aria-pressed={props.isSelected} data-region={region}>
+          {idWords}
+        </button>
+      ) : (
+        idWords && <span>{idWords}</span>
+      )}
+      {cut && (
+        <b data-tone="replication" data-names="mark:cut">
+          {cut}
+        </b>
+      )}
+      {state && <b data-tone={remark?.tone}>{state}</b>}
+      {members && <b data-tone="replication">{members}</b>}
+      {amount && (
+        <span className="column-fill" data-fullest={props.isFullest || undefined}>
+          {amount}
+        </span>
+      )}
+    </>
+  );
+}
+
+function Meter({
+  range,
+  fill,
+  isFullest,
+}: ColumnHeadProps & { readonly fill: RegionFill }): ReactNode {
+  const share = Math.min(1, fill.share);
+  return (
+    <span
+      className="column-meter"
+      data-mark="meter"
+      data-share={share.toFixed(2)}
+      data-fullest={isFullest || share === 1 || undefined}
+      data-torn={range.cuts.length > 0 || undefined}
+    >
+      <i style={{ width: `${100 * share}%` }} />
+    </span>
+  );
+}
+
+/** The line above the cards, which labels their parts: the term, the logs' indexes, and the data. */
+function Ruler({ range, space, isPlain, isLive }: ColumnHeadProps): ReactNode {
+  const { indexes, commit, term } = range;
+  const { log, data, cellWidth, isLogNamed, size, head, perLine } = space;
+  const more = perLine > 0 ? moreWords(range) : null;
+  const committed = isPlain
+    ? []
+    : [t('committed up to {index}', { index: commit }), t('commit {index}', { index: commit })];
+  const logWords =
+    isLogNamed || log.width === 0 ? '' : fitting([...committed, t('log')], 14, space.width - log.x);
+  const logEnd = log.x + (isLogNamed ? indexes.length * cellWidth : textWidth(logWords, 14, true));
+  const namesData = size === 'line' && perLine > 0 && logEnd + 8 <= data.x;
+  const moreRoom = space.width - (namesData ? data.x + 40 : logEnd) - 8;
+  const hidden = more && fitting([more, `+${range.more}`, ''], 14, moreRoom);
+  return (
+    <p className="column-ruler" aria-hidden="true">
+      {!isPlain && head.width > 64 && (
+        <span style={{ width: head.width }}>{t('term {term}', { term })}</span>
+      )}
+      {!isPlain && head.width <= 64 && <span style={{ width: head.width }}>{t('term')}</span>}
+      {isLogNamed &&
+        indexes.map((index, i) => (
+          <span
+            key={index}
+            style={{ left: log.x + i * cellWidth, width: cellWidth }}
+            data-committed={index === commit || undefined}
+          >
+            {i === 0 ? fitting([t('log: {index}', { index }), `${index}`], 14, cellWidth) : index}
+          </span>
+        ))}
+      {logWords && (
+        <span style={{ left: log.x }} data-committed={!isPlain || undefined}>
+          {logWords}
+        </span>
+      )}
+      {namesData && <span style={{ left: data.x }}>{t('data')}</span>}
+      {hidden && (
+        <span className="column-more" data-more-keys={isLive ? range.startKey : undefined}>
+          {hidden}
+        </span>
+      )}
+    </p>
+  );
+}
+
+/** The one line of a column that has marks: its trouble, that it is the fullest, or else its term. */
+function State({ range, space, remark, isFullest, isPlain }: ColumnHeadProps): ReactNode {
+  const { fill, term } = range;
+  const cut = cutWordings(range);
+  const percent = fill ? fillWordings(fill).slice(-1) : [];
+  const fullest = isFullest
+    ? [...percent.map((amount) => t('fullest: {amount}', { amount })), t('fullest')]
+    : [];
+  const usual = isPlain ? percent : [t('term {term}', { term })];
+  const wordings = [cut, remark ? [remark.words] : [], fullest, usual].find((it) => it.length > 0);
+  const { text, size } = fitted(wordings ?? [], [12, 14], space.width + 4);
+  const tone =
+    cut.length > 0 ? 'replication' : (remark?.tone ?? (isFullest ? 'replication' : 'plain'));
+  return (
+    <p
+      className="column-state"
+      style={{ fontSize: size }}
+      data-tone={tone}
+      data-names={cut.length > 0 ? 'mark:cut' : undefined}
+    >
+      {text}
+    </p>
+  );
+}

@@ -1,0 +1,145 @@
+// Lays out the cluster as a grid, with a row for each store and a column for each key range. From the top: the clients
+// and PD, the lane in which their messages travel, the columns' heads, and the rows.
+
+import { max, sum } from 'd3';
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
+import type { KeyRange } from '../../../../projections/pictures/cluster/ranges.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import {
+  CAPTION,
+  clamp,
+  idOf,
+  isNarrow,
+  LABEL_HEIGHT,
+  type ActorsPlan,
+  type LayoutSpace,
+  type PicturePlan,
+} from '../layout/layout.ts';
+import { labelWidth } from '../layout/routes.ts';
+import { columnWidths, NO_COLUMNS, type WantedColumns } from './column-widths.ts';
+import { fitsInOneLine, planStrip, STRIP } from './strip-layout.ts';
+
+/** The height of a column's head: its name, its meter, and its state or the indexes of its log. */
+export const COLUMN_HEAD = 54;
+/** The width for a store's name and power switch. Under traffic, its queue follows. */
+export const NAME_WIDTH = { usual: 104, phone: 88, upright: 46 };
+const QUEUE_WIDTH = { usual: 96, phone: 36 };
+/** The height of the note on simulated costs, below the stores. */
+export const COST_NOTE = 20;
+const ROW = { lowest: 33, touchable: 44, upright: 88, roomy: 104, highest: 136, withTopic: 190 };
+const TEAR = 14;
+
+export interface GridOptions {
+  readonly ranges?: readonly KeyRange[];
+  readonly wanted?: WantedColumns;
+  readonly favorsKeys?: boolean | undefined;
+  /** Replaces the usual strip of clients and PD. */
+  readonly planActors?: ((overview: Overview, size: LayoutSpace) => ActorsPlan) | undefined;
+}
+
+export interface GridPlan extends PicturePlan {
+  /** The start keys of the columns that are wider than the rest. */
+  readonly open: readonly Bytes[];
+}
+
+/** The margin left of the rows, which holds the arcs between stores and their labels. */
+function linkMargin({ faults, heads }: Overview, narrow: boolean): number {
+  const isStore = (node: string): boolean => heads.some((head) => head.node === node);
+  const labels = faults.filter(({ from, to }) => isStore(from) && isStore(to));
+  const widest = max(labels, ({ words }) => labelWidth(words, false) + 6) ?? 0;
+  return narrow ? clamp(6, widest, 56) : clamp(24, widest, 150);
+}
+
+/** The height that the captions of zones or sides take, with the gaps between them. */
+const groupsHeight = ({ groups, groupedBy }: Overview): number =>
+  groupedBy === 'nothing' ? 0 : groups.length * (CAPTION + TEAR) - TEAR;
+
+function stripOf(overview: Overview, size: LayoutSpace, x: number, right: number): ActorsPlan {
+  const area = { x, y: 6, width: right - x };
+  const stores = overview.heads.length;
+  const free = size.height - STRIP.twoLines - 100 - groupsHeight(overview);
+  const isCramped = !fitsInOneLine(overview, area.width) && free >= stores * 50;
+  const hasTwoLines = isNarrow(size.width) || isCramped || free >= stores * (ROW.highest + 20);
+  return planStrip(overview, { ...area, height: hasTwoLines ? STRIP.twoLines : STRIP.oneLine });
+}
+
+function rowHeights(
+  overview: Overview,
+  free: number,
+  narrow: boolean,
+): { row: number; gap: number } {
+  const { heads, groups, topic } = overview;
+  const count = Math.max(1, heads.length);
+  const gaps = sum(groups, ({ stores }) => Math.max(0, stores.length - 1));
+  const highest = topic === 'sizes' || topic === 'locks' ? ROW.withTopic : ROW.highest;
+  // Wide gaps show the entries that travel between the rows, but only tall rows can afford them.
+  const usualGap = clamp(4, (free / count - 60) * 0.3, 18);
+  const lowest = narrow ? ROW.touchable : ROW.lowest;
+  const row = Math.floor(clamp(lowest, (free - gaps * usualGap) / count, highest));
+  return { row, gap: clamp(usualGap, (free - count * row) / Math.max(1, gaps), 32) };
+}
+
+export function planGrid(
+  overview: Overview,
+  size: LayoutSpace,
+  options: GridOptions = {},
+): GridPlan {
+  const { groups, groupedBy, topic, traffic, heads } = overview;
+  const { ranges = overview.ranges, wanted = NO_COLUMNS } = options;
+  const { detail = 'usual' } = size;
+  const narrow = isNarrow(size.width);
+  const left = linkMargin(overview, narrow);
+  const right = size.width - (narrow ? 4 : 16);
+  const stripLeft = size.hasCorner ? 24 + NAME_WIDTH.usual + 8 : narrow ? 6 : 24;
+  const actors =
+    options.planActors?.(overview, size) ?? stripOf(overview, size, stripLeft, right - 2);
+  const footer = 4 + (traffic?.cost ? COST_NOTE : 0);
+  const fixed = actors.bottom + COLUMN_HEAD + groupsHeight(overview) + footer;
+  // The lane gives up its height to the rows once they would not fit otherwise.
+  const fullLane = actors.boxes.length === 0 ? 0 : LABEL_HEIGHT + 4;
+  const lane = clamp(Math.min(fullLane, 12), size.height - fixed - heads.length * 44, fullLane);
+  const { row, gap } = rowHeights(overview, size.height - fixed - lane, narrow);
+  const queue = traffic?.cost ? QUEUE_WIDTH[narrow ? 'phone' : 'usual'] : 0;
+  const isUpright = narrow && row >= ROW.upright && queue === 0;
+  const storeHead = queue + NAME_WIDTH[isUpright ? 'upright' : narrow ? 'phone' : 'usual'];
+
+  const boxes = new Map<string, Box>(actors.boxes);
+  const top = actors.bottom + lane;
+  let y = top + COLUMN_HEAD;
+  groups.forEach(({ stores }, i) => {
+    if (groupedBy !== 'nothing') {
+      y += i > 0 ? TEAR : 0;
+      boxes.set(idOf.group(i), { x: left, y, width: right - left, height: CAPTION });
+      y += CAPTION;
+    }
+    stores.forEach((store, k) => {
+      y += k > 0 ? gap : 0;
+      boxes.set(store, { x: left, y, width: right - left, height: row });
+      y += row;
+    });
+  });
+  let x = left + storeHead;
+  const { widths, open } = columnWidths(ranges, right - x, wanted);
+  ranges.forEach(({ startKey }, i) => {
+    const width = widths[i] ?? 0;
+    boxes.set(idOf.column(startKey), { x, y: top, width, height: y - top });
+    x += width;
+  });
+  const isAboutKeys = options.favorsKeys || overview.isAboutTransaction || topic === 'locks';
+  return {
+    shape: 'grid',
+    detail,
+    topic,
+    favorsKeys: Boolean(isAboutKeys) || detail === 'plain',
+    width: size.width,
+    height: Math.max(size.height, Math.floor(y + footer)),
+    boxes,
+    stores: groups.flatMap(({ stores }) => stores),
+    ranges,
+    open,
+    laneY: actors.bottom + lane / 2,
+    storeHead,
+    caption: 0,
+  };
+}

@@ -1,0 +1,112 @@
+// Computes the lines that only the grid draws: the one that joins each Region's replicas, the arrows of replica moves, and
+// the lines from each client to the replicas and locks that it waits for.
+
+import { pairs } from 'd3';
+import { t } from '../../../../language/translate.ts';
+import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
+import { nodeName } from '../../../../projections/state/format.ts';
+import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
+import { centreOf } from '../../../drawing/geometry.ts';
+import { stepAnchor } from '../layout/actors-layout.ts';
+import { boxIn, idOf } from '../layout/layout.ts';
+import { WAIT_TONES, type DrawnCluster, type PictureLine } from '../layout/lines.ts';
+import { steppedPath, topOf } from '../layout/routes.ts';
+import { cardSpace, ROW_INSET } from './card-space.ts';
+import { dropOf } from './grid-routes.ts';
+
+export const gridLines = (drawn: DrawnCluster): PictureLine[] => [
+  ...waitLines(drawn),
+  ...moveLines(drawn),
+  ...callLines(drawn),
+  ...groupLines(drawn),
+];
+
+/** A line is solid between running replicas that no partition separates, and dashed otherwise. */
+function groupLines({
+  overview,
+  layout: { plan, boxes, ranges, cards },
+}: DrawnCluster): PictureLine[] {
+  const { sides = [plan.stores] } = overview;
+  return ranges.flatMap(({ region, startKey }) => {
+    const { x, disc, size, height } = cardSpace(plan, startKey);
+    const [top, bottom] = size === 'disc' ? [disc.y, disc.y + disc.height] : [0, height];
+    const end = ({ store }: CardModel, y: number) => ({
+      x: x + centreOf(disc).x,
+      y: boxIn(boxes, store).y + ROW_INSET + y,
+    });
+    const members = plan.stores.flatMap((store) =>
+      cards.filter((it) => it.store === store && it.region === region && it.startKey === startKey),
+    );
+    return pairs(members).map(([a, b]): PictureLine => {
+      const isJoined = sides.some((side) => side.includes(a.store) && side.includes(b.store));
+      return {
+        id: `${startKey} ${a.store}`,
+        lane: [end(a, bottom), end(b, top)],
+        tone: 'plain',
+        mark: 'thread',
+        isDashed: !isJoined || a.status === 'down' || b.status === 'down',
+      };
+    });
+  });
+}
+
+/** The arrows for snapshots and replica moves. They share a path, so a snapshot in transit replaces the move's arrow. */
+function moveLines({ overview, layout: { ranges, cards }, routes }: DrawnCluster): PictureLine[] {
+  const snapshots = cards.flatMap(({ snapshotFrom: from, store: to, region }) =>
+    from ? { region, from, to, words: t('Snapshot from {store}', { store: nodeName(from) }) } : [],
+  );
+  const moves = ranges.flatMap(({ region }) => {
+    const move = overview.moves?.findLast((it) => it.region === region);
+    if (!move || cards.some((it) => it.region === region && it.received !== null)) return [];
+    return {
+      ...move,
+      words: t('{to} replaces {from}', { to: nodeName(move.to), from: nodeName(move.from) }),
+    };
+  });
+  return [...snapshots, ...moves].flatMap(({ region, from, to, words }, i): PictureLine | [] => {
+    const lane = routes.between(from, to, region);
+    if (lane === null) return [];
+    return { id: `move/${i}`, lane, words, tone: 'replication', mark: 'move', isDashed: false };
+  });
+}
+
+/** The lines of ordinary calls. A client that is blocked has its `waitLines` instead. */
+const callLines = ({ overview, routes }: DrawnCluster): PictureLine[] =>
+  overview.clients.flatMap(({ node, awaits = [], waits, startTs }) =>
+    awaits.flatMap(({ store, region }, i): PictureLine | [] => {
+      const lane = routes.between(node, store, region);
+      if (lane === null || waits.some((wait) => wait.node === store)) return [];
+      const tone = startTs === null ? 'replication' : 'lock';
+      return { id: `call/${node}/${i}`, lane, tone, mark: 'wait', isDashed: false };
+    }),
+  );
+
+/** The lines from each client's steps to the stores that do not answer, and to the locks that it holds or waits for. */
+function waitLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
+  const { plan, boxes, ranges } = layout;
+  return overview.clients.flatMap((client) =>
+    client.waits.flatMap(({ kind, words, step, node, lock }, i): PictureLine | [] => {
+      const from = stepAnchor(client, boxIn(boxes, client.node), step);
+      const region = lock?.region ?? client.awaits?.find(({ store }) => store === node)?.region;
+      const usual =
+        routes.between(client.node, node, region ?? client.asked?.region ?? null) ??
+        routes.link(client.node, node);
+      if (usual === null) return [];
+      const mark = kind === 'served' ? kind : 'wait';
+      const look = { id: `${client.node} ${i}`, tone: WAIT_TONES[kind], mark, words } as const;
+      const tile = lock && boxes.get(idOf.tile(node, boundOf('txn', lock.key)));
+      const range = ranges.findLast((it) => it.region === lock?.region);
+      if (tile === undefined || range === undefined) {
+        const lane = [from, { x: from.x, y: plan.laneY }, ...usual.slice(2)];
+        return { ...look, lane, isDashed: kind === 'no-answer' };
+      }
+      // Offset the lock owner's and the waiter's lines, so that they run side by side.
+      const side = kind === 'waits' ? 1 : -1;
+      const x = dropOf(cardSpace(plan, range.startKey)) + 2 * side;
+      const y = boxIn(boxes, node).y - 3 + 2 * side;
+      const end = { x: topOf(tile).x + 10 * side, y: tile.y };
+      const lane = [...steppedPath(from, plan.laneY, { x, y }), { x: end.x, y }, end];
+      return { ...look, lane, isDashed: false };
+    }),
+  );
+}

@@ -1,0 +1,91 @@
+// Computes the paths in the grid. An entry travels along its own index, and other Raft messages on arcs left of the discs.
+// A client's messages come down on the right of a column, so that the two never tangle.
+
+import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import { centreOf, type Box, type Point } from '../../../drawing/geometry.ts';
+import type { Lane } from '../../../drawing/lane-route.ts';
+import { boxIn, clamp, idOf, type Layout } from '../layout/layout.ts';
+import { bottomOf, curveThrough, routesAlong, steppedPath, type Routes } from '../layout/routes.ts';
+import { cardSpace, ROW_INSET, type CardSpace } from './card-space.ts';
+import { COLUMN_HEAD } from './grid-layout.ts';
+
+/** An arc between two points that bulges to the left. It is wider for every row that it passes. */
+function arc(from: Point, to: Point, room: number, rowsApart: number): Lane {
+  const x = Math.min(from.x, to.x) - room * clamp(0.6, 0.35 + 0.3 * rowsApart, 1.1);
+  return curveThrough([from, { x, y: from.y }, { x, y: to.y }, to]);
+}
+
+/** The x coordinate at which clients' lines come down beside a column. */
+export const dropOf = ({ x, width, size }: CardSpace): number =>
+  x + width + (size === 'disc' ? 1.5 : 4.5);
+
+export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
+  const { stores, laneY, storeHead } = plan;
+  const isStore = (node: NodeId): boolean => stores.includes(node);
+  const rowsApart = (a: NodeId, b: NodeId): number =>
+    Math.abs(stores.indexOf(a) - stores.indexOf(b));
+
+  /** The path between an actor and a store, which leaves the lane at `x` and ends at `end`. */
+  function fromAbove(from: NodeId, to: NodeId, x: number, end: Point): Lane {
+    const start = bottomOf(boxIn(boxes, isStore(from) ? to : from));
+    const lane = [...steppedPath(start, laneY, { x, y: end.y }), end];
+    return isStore(from) ? lane.toReversed() : lane;
+  }
+
+  function link(from: NodeId, to: NodeId): Lane | null {
+    const a = boxes.get(from);
+    const b = boxes.get(to);
+    if (a === undefined || b === undefined) return null;
+    if (!isStore(from) && !isStore(to)) return steppedPath(bottomOf(a), laneY, bottomOf(b));
+    const edge = (row: Box): Point => ({ x: row.x, y: centreOf(row).y });
+    if (isStore(from) && isStore(to)) return arc(edge(a), edge(b), a.x - 4, rowsApart(from, to));
+    const row = isStore(from) ? a : b;
+    const x = row.x + storeHead - 3;
+    return fromAbove(from, to, x, { x: x - 10, y: row.y + 5 });
+  }
+
+  function between(from: NodeId, to: NodeId, region: RegionId | null, index?: number): Lane | null {
+    if (region === null || (!isStore(from) && !isStore(to))) return link(from, to);
+    const range = ranges.findLast((each) => each.region === region);
+    if (range === undefined || !boxes.has(from) || !boxes.has(to)) return null;
+    const space = cardSpace(plan, range.startKey);
+    const { x, width, gutter, disc, log, cellWidth } = space;
+    const at = (store: NodeId, left: number, part: Box): Point => ({
+      x: left,
+      y: boxIn(boxes, store).y + ROW_INSET + centreOf(part).y,
+    });
+    if (!isStore(from) || !isStore(to))
+      return fromAbove(from, to, dropOf(space), at(isStore(from) ? from : to, x + width - 2, disc));
+    const place = range.indexes.indexOf(index ?? -1);
+    const isDown = stores.indexOf(to) > stores.indexOf(from);
+    /** A straight path from the edge of one part to the edge of the same part in the other row. */
+    const straight = (left: number, part: Box): Lane => {
+      const half = ((isDown ? 1 : -1) * part.height) / 2;
+      const [start, end] = [at(from, left, part), at(to, left, part)];
+      return [
+        { ...start, y: start.y + half },
+        { ...end, y: end.y - half },
+      ];
+    };
+    if (place >= 0) return straight(x + log.x + (place + 0.5) * cellWidth, log);
+    if (gutter === 0) return straight(x + centreOf(disc).x, disc);
+    return arc(at(from, x, disc), at(to, x, disc), gutter - 4, rowsApart(from, to));
+  }
+
+  const occupied = [
+    ...cards.map((card) => boxIn(boxes, idOf.card(card))),
+    ...[...plan.boxes].map(([id, box]) => {
+      if (isStore(id)) return { ...box, width: storeHead };
+      return id.startsWith(idOf.column('')) ? { ...box, height: COLUMN_HEAD } : box;
+    }),
+  ];
+  const first = boxIn(boxes, stores[0] ?? '');
+  const gutters = ranges
+    .map(({ startKey }) => cardSpace(plan, startKey))
+    .filter(({ gutter }) => gutter >= 60)
+    .map(({ x, gutter }) => ({ ...first, x: x - gutter, width: gutter }));
+  return routesAlong(plan, { between, link }, occupied, [
+    { ...first, x: 0, width: first.x },
+    ...gutters,
+  ]);
+}

@@ -1,0 +1,168 @@
+// Draws the grid: the columns' heads, and a row for each store with its name, its power switch and its replicas. Screen
+// readers get it as a table.
+
+import { greatest } from 'd3';
+import type { ReactNode } from 'react';
+import { t } from '../../../../language/translate.ts';
+import type { CardModel, DrawnRange } from '../../../../projections/pictures/cluster/cards.ts';
+import type { RegionId } from '../../../../tikv/ids.ts';
+import { isEmbedScreen } from '../../../navigation/opening-query.ts';
+import { useDetached } from '../../../state/selection/detached.ts';
+import { useViewer } from '../../../state/selection/viewer-store.ts';
+import { boxIn, idOf, isNarrow } from '../layout/layout.ts';
+import { cardPropsOf } from '../parts/card-parts.tsx';
+import { styleOf } from '../parts/place.ts';
+import { StoreFrames, useSelectedNode } from '../parts/store-frames.tsx';
+import { StoreHead, useStoreLabels, type StoreLabel } from '../parts/store-head.tsx';
+import type { PictureShape, ShapeProps } from '../picture-shape.ts';
+import { ColumnBands, MarksKey } from './backdrop.tsx';
+import { Callouts } from './callouts.tsx';
+import { capacityIn, cardSpace } from './card-space.ts';
+import { ColumnHead } from './column-head.tsx';
+import { layOutGrid, logSpaceOf } from './grid-cards.ts';
+import { NAME_WIDTH } from './grid-layout.ts';
+import { gridLines } from './grid-lines.ts';
+import { gridRoutes } from './grid-routes.ts';
+import { PowerSwitch } from './power-switch.tsx';
+import { ReplicaCard } from './replica-card.tsx';
+import { MoveEnds } from './replica-moves.tsx';
+import { Sides } from './sides.tsx';
+import { Stripes } from './stripes.tsx';
+import { Zones } from './zone-frames.tsx';
+
+/** Below this share, no Region is pointed out as the fullest, because its split is far off. */
+const NOTABLE_SHARE = 0.25;
+
+/** The one Region that is nearest to its split, if it is among several and all of them have meters. */
+function fullestOf(ranges: readonly DrawnRange[], count: number): RegionId | null {
+  const shareOf = ({ fill }: DrawnRange): number => fill?.share ?? 0;
+  const best = greatest(ranges, shareOf);
+  if (best === undefined || shareOf(best) < NOTABLE_SHARE || ranges.length < count) return null;
+  const others = ranges.filter(({ region }) => region !== best.region);
+  return others.length > 0 && others.every((it) => shareOf(it) < shareOf(best))
+    ? best.region
+    : null;
+}
+
+function GridStores(props: ShapeProps): ReactNode {
+  const { overview, layout, options, remarks, opening, look } = props;
+  const { plan, boxes, ranges, cards } = layout;
+  const isLive = useDetached() === null && !isEmbedScreen();
+  const selection = useViewer((viewer) => viewer.selection);
+  const focus = useViewer((viewer) => viewer.region) ?? overview.ranges[0]?.region;
+  const selectedStore = useSelectedNode();
+  const labels = useStoreLabels(props, NAME_WIDTH.usual - 12);
+  const fullest = options.isBare ? null : fullestOf(ranges, overview.ranges.length);
+  const cell = (card: CardModel): ReactNode => (
+    <ReplicaCard
+      key={card.startKey}
+      {...cardPropsOf(props, card)}
+      space={cardSpace(plan, card.startKey)}
+      logSpace={logSpaceOf(layout, card)}
+      isSelected={ranges.length > 1 && card.store === selectedStore && card.region === focus}
+      selectedIndex={selection?.type === 'entry' && card.region === focus ? selection.index : null}
+    />
+  );
+  return (
+    <>
+      {overview.groupedBy === 'side' && <Sides {...props} />}
+      {overview.groupedBy === 'zone' && <Zones {...props} />}
+      <StoreFrames {...props} />
+      <ColumnBands {...props} />
+      <MarksKey {...props} />
+      {ranges.length < plan.ranges.length && <Stripes {...props} />}
+      <MoveEnds {...props} />
+      <div className="cluster-table" role="grid" aria-label={t('Replicas, by store and Region')}>
+        <div role="row">
+          <span className="unseen" role="columnheader">
+            {t('Stores')}
+          </span>
+          {ranges.map((range) => (
+            <ColumnHead
+              key={range.startKey}
+              range={range}
+              space={cardSpace(plan, range.startKey)}
+              y={boxIn(boxes, idOf.column(range.startKey)).y}
+              remark={remarks[range.region]}
+              isFullest={range.region === fullest}
+              isOpen={
+                overview.ranges.some(({ region }) => region !== range.region)
+                  ? opening.open.includes(range.startKey)
+                  : null
+              }
+              isSelected={selection?.type === 'region' && selection.region === range.region}
+              isPlain={look.isPlain}
+              hidesRegion={options.hidesRegion === true}
+              isLive={isLive}
+            />
+          ))}
+        </div>
+        {labels.map((label) => (
+          <div key={label.node} role="row">
+            <RowHead {...props} label={label} />
+            {cards.filter(({ store }) => store === label.node).map(cell)}
+          </div>
+        ))}
+      </div>
+      <Callouts {...props} fullest={fullest} />
+    </>
+  );
+}
+
+/** A store's name and power switch, side by side or, in a narrow header, one above the other. */
+function RowHead(props: ShapeProps & { readonly label: StoreLabel }): ReactNode {
+  const { overview, layout, options, label } = props;
+  const { node, remark } = label;
+  const { plan } = layout;
+  const row = boxIn(layout.boxes, node);
+  const isUpright = plan.storeHead === NAME_WIDTH.upright;
+  const narrow = isNarrow(plan.width);
+  const width = Math.min(plan.storeHead, narrow ? NAME_WIDTH.phone : NAME_WIDTH.usual);
+  const hasBar = Boolean(overview.traffic?.cost);
+  // Under traffic, the queue's area shows the store's work, because its bar takes the line below its name.
+  const shown = hasBar && remark?.kind === 'work' ? null : remark;
+  const hasSecondLine = (shown !== null || hasBar) && !isUpright;
+  const side = narrow ? 44 : row.height < 48 ? 24 : 32;
+  const lineY = row.y + row.height / 2 - (hasSecondLine ? 8 : 0);
+  const power = isUpright
+    ? { x: row.x + 1, y: row.y + row.height / 2 }
+    : {
+        x: row.x + (narrow ? 44 : 68 - side / 2),
+        y: (narrow ? row.y + row.height / 2 : lineY) - side / 2,
+      };
+  const box = {
+    ...row,
+    width: narrow ? 44 : width,
+    height: isUpright ? row.height / 2 : row.height,
+  };
+  // While the stores are the options of a question, a click on one answers it.
+  const isOption = ['option', 'chosen'].includes(options.tags?.[node]?.look ?? '');
+  const status = overview.heads.find((it) => it.node === node)?.status ?? 'up';
+  return (
+    <div
+      role="rowheader"
+      className="row-head"
+      data-upright={isUpright || undefined}
+      data-low={row.height < 48 || undefined}
+      data-bar={hasBar || undefined}
+      data-status={status}
+    >
+      <StoreHead {...label} remark={shown} style={styleOf(box)} />
+      {useDetached() === null && !isOption && (
+        <PowerSwitch
+          store={node}
+          status={status}
+          style={styleOf({ ...power, width: side, height: side })}
+        />
+      )}
+    </div>
+  );
+}
+
+export const GRID: PictureShape = {
+  capacityOf: (plan, { startKey }) => capacityIn(plan, startKey),
+  layOut: layOutGrid,
+  routesOf: gridRoutes,
+  linesOf: gridLines,
+  Stores: GridStores,
+};

@@ -1,0 +1,107 @@
+// Draws the tail of a replica's log on its card, as marks or as named cells, with a line after its last committed entry.
+
+import type { ReactNode } from 'react';
+import { fitted } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import type { LogCell as Cell } from '../../../../projections/pictures/cluster/card-log.ts';
+import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
+import { series } from '../../../../projections/state/format.ts';
+import { STATE_WORDS } from '../../../../projections/topics/raft/entry-state-words.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { LogCell, LogStrip } from '../../../drawing/log-strip.tsx';
+import { namesOf, styleOf } from '../parts/place.ts';
+
+interface Props {
+  readonly card: CardModel;
+  readonly box: Box;
+  readonly cellWidth: number;
+  readonly isNamed: boolean;
+  readonly selectedIndex: number | null;
+  /** Whether there is room above the log to say what the commit line is. */
+  readonly labelsCommit: boolean;
+}
+
+/** A cell that is at least this tall has two lines. */
+const TWO_LINES = 34;
+
+function linesOf(
+  { state, label, term = 0, beginsTerm, isDisputed }: Cell,
+  isTall: boolean,
+): string[] {
+  if (state === 'compacted') return [t('compacted')];
+  const termWords = t('term {term}', { term });
+  if (beginsTerm) return isTall ? [termWords, t('begins (context: a term)')] : [termWords];
+  if (isDisputed) return isTall ? [label, termWords] : [termWords];
+  const space = label.indexOf(' ');
+  return isTall && space > 0 ? [label.slice(0, space), label.slice(space + 1)] : [label];
+}
+
+const cellWords = ({ index, label, term, state, isDoomed }: Cell): string =>
+  series(
+    [
+      t('entry {index}', { index }),
+      label,
+      term === undefined ? '' : t('term {term}', { term }),
+      isDoomed ? t('will be overwritten') : STATE_WORDS[state](),
+    ].filter(Boolean),
+  );
+
+export function ReplicaLog(props: Props): ReactNode {
+  const { card, box, cellWidth, isNamed } = props;
+  const { store, log, commit } = card;
+  // All the entries that this replica has compacted share one cell, which is as wide as they were.
+  const compacted = log.filter(({ state }) => state === 'compacted').length;
+  const cells = log.slice(Math.max(0, compacted - 1));
+  const first = log[0]?.index ?? Infinity;
+  const held = log.filter(({ state }) => state !== 'missing').length;
+  const committed = Math.min(held, commit - first + 1);
+  return (
+    <LogStrip
+      className="replica-log"
+      style={{ ...styleOf(box), width: log.length * cellWidth }}
+      density={isNamed ? 'named' : 'marks'}
+      data-names={`log:${store}`}
+    >
+      {cells.map((cell, i) => {
+        const { index, state, isDoomed } = cell;
+        const width = cellWidth * (i === 0 ? Math.max(1, compacted) : 1);
+        const isButton = isNamed && state !== 'missing' && state !== 'compacted';
+        const lines = isNamed && state !== 'missing' ? linesOf(cell, box.height >= TWO_LINES) : [];
+        return (
+          <LogCell
+            key={index}
+            style={{ width }}
+            title={cellWords(cell)}
+            state={isDoomed ? 'undone' : state}
+            data-index={index}
+            data-setup={cell.isSetup}
+            data-begins={cell.beginsTerm}
+            data-disputed={cell.isDisputed}
+            data-names={namesOf(state !== 'missing' && `entry:${index}`, `entry:${store}/${index}`)}
+            {...(isButton && {
+              isSelected: index === props.selectedIndex,
+              tabIndex: -1,
+              'aria-label': cellWords(cell),
+            })}
+            label={lines.length > 0 && <CellLines lines={lines} width={width - 5} />}
+          />
+        );
+      })}
+      {committed >= 0 && (
+        <i className="commit-line" style={{ left: committed * cellWidth }} data-mark="commit-line">
+          {props.labelsCommit && committed > 0 && <span>{t('committed')}</span>}
+        </i>
+      )}
+    </LogStrip>
+  );
+}
+
+const CellLines = ({ lines, width }: { lines: readonly string[]; width: number }): ReactNode =>
+  lines.map((line, i) => {
+    const { text, size } = fitted([line], [12, 14], width);
+    return (
+      <span key={i} style={{ fontSize: size }}>
+        {text}{' '}
+      </span>
+    );
+  });

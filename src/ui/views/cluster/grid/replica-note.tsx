@@ -1,0 +1,92 @@
+// Draws the one line of text on a replica's card: whatever is unusual about it, its lock, its rate, or else its role.
+
+import type { ReactNode } from 'react';
+import { fitted, textWidth } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
+import { clipBytes } from '../../../../projections/pictures/cluster/entry-label.ts';
+import type { Tone } from '../../../../projections/pictures/cluster/parts.ts';
+import { asksForVotes } from '../../../../projections/topics/raft/replica-status.ts';
+import { Icon } from '../../../components/icon.tsx';
+import type { CardProps } from '../parts/card-parts.tsx';
+import { namesOf, styleOf } from '../parts/place.ts';
+import { Timer } from '../parts/timer.tsx';
+import type { CardSpace } from './card-space.ts';
+
+interface Note {
+  /** Alternatives, from longest to shortest. */
+  readonly wordings: readonly string[];
+  readonly kind: 'note' | 'lock' | 'rate' | 'role';
+  readonly tone: Tone;
+}
+
+/** Alternative words for a replica's role. */
+export function roleWordings({ status, role, namesRegion }: CardModel): string[] {
+  if (namesRegion) return [role];
+  if (status === 'down') return [t('down')];
+  return status === 'pre-candidate' ? [role, t('pre-vote')] : [role];
+}
+
+export const lockedLabel = ([first = '', ...others]: readonly string[]): string =>
+  others.length > 0 ? `${clipBytes(first)} +${others.length}` : clipBytes(first);
+
+function noteOf(card: CardModel, { note, data, size }: CardSpace): Note | null {
+  const { notes, gap, status, lockedKeys, rates = [], amount, behind } = card;
+  const role = roleWordings(card);
+  const isCaption = note.kind === 'caption';
+  if (notes.length + gap.length > 0) {
+    const isCandidate = asksForVotes(status);
+    const [first = [], second = []] = [notes.slice(0, 1), notes.slice(0, 2)];
+    const both = gap.map((words) => [...first, words].join(' · '));
+    const wordings = [...both, ...gap, second.join(' · '), ...first, ...(isCandidate ? role : [])];
+    const tone = isCandidate ? 'election' : behind + gap.length > 0 ? 'lock' : 'plain';
+    return { wordings: wordings.filter(Boolean), kind: 'note', tone };
+  }
+  if (status === 'empty' && data.width === 0)
+    return { wordings: [card.instead, ...role], kind: 'note', tone: 'replication' };
+  if (lockedKeys.length > 0 && data.width === 0)
+    return { wordings: [lockedLabel(lockedKeys)], kind: 'lock', tone: 'lock' };
+  const figures = size === 'marks' && amount ? [amount.words] : rates.filter(Boolean);
+  if (figures.length > 0)
+    return {
+      wordings: [...figures, ...(rates.includes('') ? role : [])],
+      kind: 'rate',
+      tone: 'plain',
+    };
+  return isCaption ? { wordings: role, kind: 'role', tone: 'plain' } : null;
+}
+
+export function ReplicaNote(props: CardProps & { readonly space: CardSpace }): ReactNode {
+  const { card, space, hasTimer, hasNumbers } = props;
+  const { kind: place, width, height } = space.note;
+  const note = noteOf(card, space);
+  // A caption beside the disc can wrap onto a second line.
+  const wraps = place === 'caption' && height >= 34;
+  const room =
+    (wraps ? 1.6 * width : width) - (note?.kind === 'lock' ? 18 : place === 'tag' ? 14 : 0);
+  const { text, size } = fitted(note?.wordings ?? [], [width < 110 ? 12 : 13, 14], room);
+  const isServing = card.status === 'leader' || card.rates?.at(-1);
+  return (
+    <p
+      className="replica-note"
+      style={styleOf(space.note)}
+      data-place={place}
+      data-wraps={wraps || undefined}
+      data-names={namesOf(card.rates !== undefined && Boolean(isServing) && 'mark:rate')}
+    >
+      {note && (
+        <span data-kind={note.kind} data-tone={note.tone} style={{ fontSize: size }}>
+          {note.kind === 'lock' && <Icon name="lock" />}
+          {text}
+        </span>
+      )}
+      {hasTimer && (
+        <Timer
+          card={card}
+          showsAlways={hasNumbers && place === 'below'}
+          room={note?.kind === 'note' ? room - textWidth(text, size, true) - 12 : room}
+        />
+      )}
+    </p>
+  );
+}
