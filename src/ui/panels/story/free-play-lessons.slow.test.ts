@@ -94,7 +94,7 @@ test.each(SEEDS)('free play %i becomes a lesson with the same end', SLOW, async 
 
 test.each([
   ['timer', 2042, /^set-timer/],
-  ['handover', 2030, /^transfer-leader|^wait until leader/],
+  ['handover', 2022, /^transfer-leader|^wait until leader/],
   ['new seed', 2007, /^reseed/],
 ])(
   'a hidden %s makes a lesson end with the same leaders as its run',
