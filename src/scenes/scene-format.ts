@@ -117,7 +117,7 @@ export interface SceneSource {
   readonly steer?: readonly Steer[];
   /** Hidden console lines that populate the cluster before the first step. They may wait. */
   readonly setup?: readonly string[];
-  /** The view to show. Defaults to the cluster's only Region, or to the whole cluster once it has several. */
+  /** The view to show. Defaults to the cluster. */
   readonly picture?: Picture;
   /** The optional parts of the figure to draw. */
   readonly show?: readonly string[];

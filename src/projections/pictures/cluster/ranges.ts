@@ -1,6 +1,6 @@
-// Computes the cluster picture's key ranges in order, and each store's replica in each. A range is usually one Region. A
-// Region gets extra ranges where it crosses from raw to transactional keys, or where a running store still has a boundary
-// inside it.
+// Computes the cluster picture's key ranges in order, and each store's replica in them. A range, which is one column,
+// is usually one Region. A Region gets extra ranges where it crosses from raw to transactional keys, or where a running
+// store still has a boundary inside it.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { cutsAround } from '../../../base/printable.ts';

@@ -29,13 +29,13 @@ export type TopicName = 'answers' | 'sizes' | 'locks' | 'zones' | 'stores' | 'lo
 export interface ViewAlias extends NameOptions {
   /** Whether a demo shows this view on the Present screen instead of on the workbench. */
   readonly isLarge?: boolean;
-  /** Hides the logs and Raft numbers on the replicas' cards. */
+  /** Hides the Raft numbers on the replicas' cards, and draws the ring for as long as there is one Region. */
   readonly isPlain?: true;
   /** Plays the lesson's steps quickly, because there is no single message to follow. */
   readonly isBrisk?: true;
-  /** Enlarges the logs, and makes the summary line compare the sides of a partition. */
+  /** Notes which entries will be lost, and makes the summary line compare the sides of a partition. */
   readonly hasSides?: true;
-  /** Draws the stores as columns even before the first split. */
+  /** Opens the view of all Regions even before the first split, so that the timeline does not follow one Region. */
   readonly isWhole?: true;
   /** The extra topic that the cluster picture shows. */
   readonly topic?: TopicName;
@@ -46,7 +46,7 @@ export interface ViewAlias extends NameOptions {
 }
 
 export interface ViewRow extends NameOptions {
-  /** Views in the same family share a surrounding frame. The `cluster` views are zoom levels of one tab. */
+  /** Views in the same family share a surrounding frame. The `cluster` views are all on one tab. */
   readonly family?: 'cluster' | 'keys' | 'figure';
   /** The value of the `?bench=` URL parameter that opens this view. */
   readonly address?: string;

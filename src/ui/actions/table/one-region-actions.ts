@@ -1,4 +1,4 @@
-// Switches between the view of one Region and the view of the whole cluster.
+// Opens a Region's column in the cluster picture, and closes it again.
 
 import type { RegionId } from '../../../tikv/ids.ts';
 import { addressOfView, type ViewName } from '../../../projections/pictures/views/names.ts';

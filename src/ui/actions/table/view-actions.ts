@@ -67,7 +67,7 @@ const registeredViews = (shown: ViewName, hasCalls: boolean): Action[] =>
       ...entry(),
       id: `view-${view}`,
       icon: tab.icon,
-      // The cluster's zoom levels use the breadcrumb instead of tabs.
+      // The cluster's views share the Cluster tab, so they get no tabs of their own.
       place: isNonClusterView(view) ? 'views' : 'own',
       section: 'views',
       shortcut: `Alt ${tab.digit}`,

@@ -39,7 +39,7 @@ export function EmbedPicture(): ReactNode {
   const hasMany = useManyRegions();
   const chosenView = useView();
   const isPast = useIsPast();
-  // The list of calls is too large for an embed, so show the whole cluster (`weave`) or its one Region (`ring`).
+  // The list of calls is too large for an embed, so show the cluster instead.
   // “Choose a store to kill” does the same for a view that came with the link.
   const needsCluster = useScene(({ shows }) => shows === 'cluster' && replacesCluster(chosenView));
   const view = chosenView === 'calls' || needsCluster ? (hasMany ? 'weave' : 'ring') : chosenView;

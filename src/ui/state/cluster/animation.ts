@@ -50,7 +50,7 @@ export class ElementMap<Part extends Element> extends Map<string, Part> {
   }
 }
 
-export const useElementMap = <Part extends Element>(): ElementMap<Part> =>
+const useElementMap = <Part extends Element>(): ElementMap<Part> =>
   useState(() => new ElementMap<Part>())[0];
 
 export interface MessageElements {

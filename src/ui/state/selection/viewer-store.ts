@@ -102,7 +102,7 @@ export interface ViewerState {
   readonly selection: Selection | null;
   /** The Region that all views focus on, or null for the first one. */
   readonly region: RegionId | null;
-  /** The chosen view. Null shows a program's calls if there are any, and otherwise the single Region or the cluster. */
+  /** The chosen view. Null shows a program's calls if there are any, and otherwise the cluster. */
   readonly view: ViewName | null;
   readonly inside: InsideRequest | null;
   /** A pending request for the “Rows on disk” view, which clears it once it has shown the read. */

@@ -1,5 +1,5 @@
-// Hooks that return which Region the cluster picture shows, and whether it must show all Regions. They are separate from
-// `use-view.ts` so that the start screen does not have to load that module.
+// Hooks that return which Region the views follow, and whether they should follow all Regions by default. They are
+// separate from `use-view.ts` so that the start screen does not have to load that module.
 
 import { hasManyRegions } from '../../../projections/topics/cluster/selectors.ts';
 import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shows-traffic.ts';
@@ -11,7 +11,8 @@ const givenRegion = (_world: World, _now: Micros, region: RegionId): RegionId =>
 
 export const useRegionShown = (): RegionId => useStageModel(givenRegion);
 
-export const needsColumns = (world: World): boolean => hasManyRegions(world) || showsTraffic(world);
+/** Whether no single Region stands for the cluster, because it has several or is under traffic. */
+export const needsAllRegions = (world: World): boolean => hasManyRegions(world) || showsTraffic(world);
 
-export const useNeedsColumns = (): boolean =>
-  usePacedModel(needsColumns(useShown().world), needsColumns, []);
+export const useNeedsAllRegions = (): boolean =>
+  usePacedModel(needsAllRegions(useShown().world), needsAllRegions, []);

@@ -1,5 +1,5 @@
-// Decides which picture the stage shows. Unless the user or a lesson has chosen one, it shows the single Region until the
-// first split, and the whole cluster after that.
+// Decides which picture the stage shows. Unless the user or a lesson has chosen one, it is the cluster, which follows its
+// only Region until the first split, and all Regions after that.
 
 import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
@@ -21,7 +21,7 @@ import { type Live, usePacedModel, useShown } from '../cluster/live.ts';
 import { regionShown } from '../cluster/world-queries.ts';
 import { demoViewOf, useViewer } from '../selection/viewer-store.ts';
 import { hasCalls, useHasCalls } from '../cluster/program.ts';
-import { needsColumns, useNeedsColumns } from './regions-shown.ts';
+import { needsAllRegions, useNeedsAllRegions } from './regions-shown.ts';
 
 /** Returns the Region that all views show. Use this in event handlers, which cannot call hooks. */
 export const regionNow = ({ source }: Live): RegionId =>
@@ -29,7 +29,7 @@ export const regionNow = ({ source }: Live): RegionId =>
 
 /**
  * Whether the cluster has several Regions. Until the first split, this is recomputed on every frame. Otherwise the
- * single-Region picture would stay on the screen briefly after the split, with half of its keys missing.
+ * options for a single Region would still apply briefly after the split.
  */
 export function useManyRegions(): boolean {
   const isThrottled = hasManyRegions(useShown().world);
@@ -65,19 +65,22 @@ interface ViewFacts {
   readonly picture: Picture | null;
   /** Whether the workbench is open beside a lesson. */
   readonly tools: boolean;
-  /** Whether the whole cluster must be shown, because it has several Regions or is under traffic. */
+  /** Whether the cluster has several Regions or is under traffic, so that no column is open by default. */
   readonly many: boolean;
   /** Whether the Calls view is offered. */
   readonly calls: boolean;
   readonly isBank: boolean;
 }
 
-/** Picks the view. `ring` shows a single Region's stores in a ring, and `weave` shows the whole cluster as a table. */
+/**
+ * Picks the view. `ring` and `weave` are stored names for the same grid: `ring` follows one Region and opens its column,
+ * and `weave` follows all Regions.
+ */
 function viewOf(facts: ViewFacts): ViewName {
-  const { chosen, isDemo, scene, picture, tools, many: needsWholeCluster, calls, isBank } = facts;
-  // `preset` is the view that the lesson's picture asks for. `isWhole` asks for the table even before the first split.
+  const { chosen, isDemo, scene, picture, tools, many, calls, isBank } = facts;
+  // `preset` is the view that the lesson's picture asks for. `isWhole` asks for `weave` even before the first split.
   const { view: preset, isWhole, isPlain, topic } = resolveView(picture);
-  // The lesson's figure overrides a chosen cluster view, so that zooming in on a Region cannot hide the next figure.
+  // The lesson's figure overrides a chosen cluster view, so that opening a Region's column cannot hide the next figure.
   const canOverride = chosen === null || (!isDemo && !isNonClusterView(chosen));
   // When the workbench opens beside a lesson, the cluster normally replaces the lesson's picture. A picture of keys stays,
   // because the workbench can show it in its Keys tab. So does a schedule, whose lesson has an idle cluster.
@@ -91,7 +94,7 @@ function viewOf(facts: ViewFacts): ViewName {
     scene === null ? calls && !isBank : preset === 'calls' && scene.challenge === null;
   if (isAboutCalls) return 'calls';
   if (isPlain && !topic && !tools) return 'ring';
-  return needsWholeCluster || isWhole ? 'weave' : 'ring';
+  return many || isWhole ? 'weave' : 'ring';
 }
 
 export function useView(): ViewName {
@@ -102,7 +105,7 @@ export function useView(): ViewName {
     scene: useScene((state) => state.scene),
     picture: useScene(pictureShown),
     tools: useRoute((route) => route.tools === true),
-    many: useNeedsColumns(),
+    many: useNeedsAllRegions(),
     calls: useHasCalls(),
     isBank: pinned.length > 0,
   });
@@ -114,7 +117,7 @@ const factsNow = (live: Live): ViewFacts => ({
   scene: useScene.getState().scene,
   picture: pictureShown(useScene.getState()),
   tools: routeNow().tools === true,
-  many: needsColumns(live.source.world),
+  many: needsAllRegions(live.source.world),
   calls: hasCalls(live),
   isBank: pinsNow().length > 0,
 });

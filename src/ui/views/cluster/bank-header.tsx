@@ -1,4 +1,4 @@
-// The range above the picture while keys are pinned: each client's transfer button, a kill button, and the accounts menu.
+// The bar above the picture while keys are pinned: each client's transfer button, a kill button, and the accounts menu.
 
 import type { ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';

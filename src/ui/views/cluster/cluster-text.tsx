@@ -1,5 +1,5 @@
-// A printable version of the cluster picture: a table with a row per Region and a column per store, to suit an upright page, plus a line for each
-// client and faulty link.
+// A printable version of the cluster picture: a table, and a line for each client and faulty link. Unlike the grid, the
+// table has a row per Region and a column per store, to suit an upright page.
 
 import type { ReactNode } from 'react';
 import { bytesOf } from '../../../base/bytes.ts';

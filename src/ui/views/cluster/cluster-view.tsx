@@ -1,4 +1,5 @@
-// The Cluster tab, which shows the whole cluster, possibly with one Region's column open. Pinned keys are shown as bank accounts.
+// The Cluster tab, which shows the whole cluster, possibly with one Region's column open. Pinned keys are shown as
+// bank accounts.
 
 import { useMemo, type ReactNode } from 'react';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';

@@ -1,4 +1,4 @@
-// The cluster picture without a title range. It fills its container.
+// The cluster picture without a title. It fills its container.
 
 import type { ReactNode } from 'react';
 import { typeScale, useSize } from '../../components/use-size.ts';

@@ -131,7 +131,7 @@ const stacked = (sides: readonly (readonly NodeId[])[]): Place[] =>
 
 /**
  * Places the clients and PD above their own side of a partition. Returns null unless each is on exactly one side and
- * they all fit in one range.
+ * they all fit in one row.
  */
 function actorsBySide(
   { groups, clients, pd }: Overview,
