@@ -9,23 +9,14 @@ interface Props extends ComponentProps<'span'> {
   readonly keys: ReactNode;
   readonly region: RegionId;
   readonly isStacked?: boolean;
-  /** If these attributes are given, the id is rendered as a button. */
-  readonly idButton?: ComponentProps<'button'> | undefined;
 }
 
 export function RegionName(props: Props): ReactNode {
-  const { keys, region, isStacked, idButton, children, ...rest } = props;
-  const id = t('Region {region}', { region });
+  const { keys, region, isStacked, children, ...rest } = props;
   return (
     <span className="region-name" data-stacked={isStacked || undefined} {...rest}>
       <strong className={typeof keys === 'string' ? 'ellipsis' : undefined}>{keys}</strong>
-      {idButton ? (
-        <button type="button" {...idButton}>
-          {id}
-        </button>
-      ) : (
-        <span>{id}</span>
-      )}
+      <span>{t('Region {region}', { region })}</span>
       {children}
     </span>
   );
