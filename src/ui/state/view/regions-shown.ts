@@ -12,7 +12,8 @@ const givenRegion = (_world: World, _now: Micros, region: RegionId): RegionId =>
 export const useRegionShown = (): RegionId => useStageModel(givenRegion);
 
 /** Whether no single Region stands for the cluster, because it has several or is under traffic. */
-export const needsAllRegions = (world: World): boolean => hasManyRegions(world) || showsTraffic(world);
+export const needsAllRegions = (world: World): boolean =>
+  hasManyRegions(world) || showsTraffic(world);
 
 export const useNeedsAllRegions = (): boolean =>
   usePacedModel(needsAllRegions(useShown().world), needsAllRegions, []);

@@ -19,6 +19,8 @@ const FEW_RANGES = 3;
 export interface StoreLabel {
   readonly node: NodeId;
   readonly remark: Remark | null;
+  /** The role and notes of the store's replica, for screen readers. It is empty unless the cluster has one Region. */
+  readonly replica: readonly string[];
   /** The current step number of the “Why?” explanation, if that step happens on this store. */
   readonly step: number | null;
 }
@@ -36,11 +38,13 @@ export function useStoreLabels(
 ): StoreLabel[] {
   const whyStep = useShownStep((it) => it.step);
   const isChallenge = useScene(({ scene }) => Boolean(scene?.challenge));
+  const hasOneRegion = overview.ranges.every(({ region }) => region === overview.ranges[0]?.region);
   return layout.plan.stores.map((node) => {
     const {
       remark = null,
       replicas = 0,
       work,
+      status,
     } = overview.heads.find((it) => it.node === node) ?? {};
     // In a challenge, hide the “lying disk” fault, because finding it may be the task.
     const fault = isChallenge && remark?.kind === 'lying' ? null : remark;
@@ -54,7 +58,9 @@ export function useStoreLabels(
       ? work.find(({ words }) => textWidth(words, 13) <= width)
       : countRemark(overview, replicas);
     const step = whyStep?.node === node && !whyStep.exchange ? whyStep.number : null;
-    return { node, step, remark: costRemark ?? fault ?? usual ?? null };
+    const card = hasOneRegion && status === 'up' && layout.cards.find((it) => it.store === node);
+    const replica = card ? [card.role, ...card.notes] : [];
+    return { node, step, replica, remark: costRemark ?? fault ?? usual ?? null };
   });
 }
 
@@ -64,13 +70,13 @@ interface Props extends StoreLabel {
   readonly isOn?: string;
 }
 
-export function StoreHead({ node, remark, step, style, isOn }: Props): ReactNode {
+export function StoreHead({ node, remark, replica, step, style, isOn }: Props): ReactNode {
   return (
     <button
       type="button"
       className="store-head"
       style={style}
-      aria-label={series([nodeName(node), ...(remark ? [remark.words] : [])])}
+      aria-label={series([nodeName(node), ...replica, ...(remark ? [remark.words] : [])])}
       aria-pressed={node === useSelectedNode()}
       data-node={node}
       data-on={isOn}
