@@ -5,7 +5,7 @@ import { t } from '../../language/translate.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 
 interface Props extends ComponentProps<'span'> {
-  /** The key range in words, such as “from kim on”, or a button with that text. */
+  /** The key range in words, such as “from kim on”. */
   readonly keys: ReactNode;
   readonly region: RegionId;
   readonly isStacked?: boolean;

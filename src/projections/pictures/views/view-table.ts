@@ -65,20 +65,20 @@ export const VIEWS = {
     manual: 'views.md#cluster',
     entry: () => ({
       label: t('One Region'),
-      title: t('Cluster: one Region, with its replicas and their leader'),
+      title: t('Cluster: one Region’s column, opened wide'),
     }),
     // Untranslated: the old name was only ever used in English.
     tab: { icon: 'stage', digit: 1, formerName: 'Ring' },
     aliases: {
       auto: {
         namedIn: 'demos',
-        about: () => t('`cards`, or `keys` during transactions'),
+        about: () => t('`cluster`, or `keys` during transactions'),
         isLarge: true,
         pins: 'in-use',
       },
       cards: {
         namedIn: 'lessons',
-        about: () => t('large cards with the newest writes'),
+        about: () => t('a ring of large cards without logs, until the first split'),
         isLarge: true,
         isPlain: true,
       },
@@ -104,19 +104,19 @@ export const VIEWS = {
     manual: 'views.md#cluster',
     entry: () => ({
       label: t('All Regions'),
-      title: t('Cluster: all Regions, and which store holds which'),
+      title: t('Cluster: all Regions side by side'),
     }),
     // Untranslated: the old name was only ever used in English.
     tab: { icon: 'panels', digit: 2, formerName: 'Weave' },
     aliases: {
       cluster: {
         namedIn: 'lessons',
-        about: () => t('the whole cluster, even with one Region'),
+        about: () => t('a row for each store, and a column for each Region'),
         isWhole: true,
       },
       regions: {
         namedIn: 'lessons',
-        about: () => t('the whole cluster, which a lesson shows from its first split on'),
+        about: () => t('the same picture as `cluster`'),
       },
       splits: {
         ...WITH_TOPIC,
