@@ -53,6 +53,7 @@ test('a split after the last write keeps its words, and Why explains it', async 
 test.each([
   ['try kill', 'leader-out'],
   ['try move', 'reading'],
+  ['try write', 'timestamp'],
 ])('%s takes the headline back at once', async (line, kind) => {
   const { lab, hear, hearFor } = await halfFull(1);
   for (let press = 0; press < 10; press++) await runAll(lab, ['try write']);

@@ -18,8 +18,11 @@ import { isSplit } from './regions.ts';
 const HEADLINE_TIME: Micros = 3 * SECOND;
 /** About as long as the other stores need to apply the split and elect the new part's leader. */
 const TEARING_TIME: Micros = 200_000;
-/** A write that follows another this closely is part of a burst, and not a new action that wants the headline. */
-const BURST_GAP: Micros = SECOND;
+/**
+ * A write that follows another this closely is part of a burst, and not a new action that wants the headline. At the
+ * default speed, that is about the time it takes to read one.
+ */
+const BURST_GAP: Micros = 400_000;
 
 /** Returns the headline of a fresh split, or else `usual`. */
 export function withFreshSplit(world: World, at: Micros, usual: Narration): Narration {

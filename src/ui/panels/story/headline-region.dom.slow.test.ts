@@ -18,5 +18,5 @@ test.each(['click', 'keyboard'])('the headline opens its Region by %s', async (m
   const link = page.css('.job-headline button');
   link.focus();
   await (means === 'click' ? page.click(link) : page.press('{Enter}'));
-  expect(page.css('.region-crumb').dataset.region).toBe('1001');
+  expect(page.texts('.column-keys[aria-expanded=true]')).toEqual(['before kim']);
 });
