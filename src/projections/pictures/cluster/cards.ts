@@ -51,6 +51,8 @@ export interface TileModel extends MapKey, ReplicaKey, TxnNotes {
   readonly owner: string | null;
   /** The Region is about to split just before this key. */
   readonly isAfterSplit: boolean;
+  /** Set if a client's request or transaction uses the key. */
+  readonly isInUse?: true;
   /** The placeholder to show if there is no value, such as “missing” on a replica that lags behind. */
   readonly instead: string | null;
   /** The tile's prominence. Transaction pictures enlarge the leader's tile, and shrink and fade a follower's. */
@@ -158,6 +160,8 @@ export interface CardOptions {
   readonly isBare?: boolean;
 }
 
+const IN_USE = { isInUse: true } as const;
+
 export function cardsOf(world: World, now: Micros, options: CardOptions): RangeCards {
   const table = replicaTableOf(world);
   const ranges: DrawnRange[] = [];
@@ -194,7 +198,8 @@ export function cardsOf(world: World, now: Micros, options: CardOptions): RangeC
       const tiles = (replica.initialized ? keys : []).map((key, k): TileModel => {
         const before = keys[k - 1]?.bound ?? key.bound;
         const isAfterSplit = pendingSplitKeys.some((cut) => before < cut && cut <= key.bound);
-        const tile = subdued({ ...tileOf(world, now, replica, key), isAfterSplit }, options);
+        const marks = { isAfterSplit, ...(options.inUse.includes(key.bound) && IN_USE) };
+        const tile = subdued({ ...tileOf(world, now, replica, key), ...marks }, options);
         return namesakes.includes(key) ? { ...tile, isNamesake: true } : tile;
       });
       const part = { range: range.startKey, tiles };

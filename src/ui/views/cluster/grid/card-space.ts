@@ -100,16 +100,16 @@ function stacked(plan: PicturePlan, { width, height }: Size): Inside {
   const body = { x: head.width + 7, width: width - head.width - 14 };
   const isLogNamed = !plan.favorsKeys && height >= 82;
   const isTall = isLogNamed && height >= 116;
-  const logHeight = plan.topic === 'sizes' ? 0 : isTall ? 40 : isLogNamed ? 25 : 11;
-  const y = logHeight === 0 ? 6 : logHeight + 13;
+  const logHeight = plan.topic === 'sizes' ? 0 : isTall ? 40 : isLogNamed ? 25 : 9;
+  const y = logHeight === 0 ? 6 : logHeight + (isLogNamed ? 13 : 9);
   return {
     head,
     disc,
-    log: logHeight === 0 ? NOWHERE : { ...body, y: 7, height: logHeight },
+    log: logHeight === 0 ? NOWHERE : { ...body, y: isLogNamed ? 7 : 5, height: logHeight },
     cellWidth: isTall ? 68 : isLogNamed ? 86 : MARK_WIDTH,
     isLogNamed,
-    note: { ...body, kind: 'tag', y: height - 9, height: 18 },
-    data: { ...body, y, height: height - y - 8 },
+    note: { ...body, kind: 'tag', y: height - 7, height: 18 },
+    data: { ...body, y, height: height - y - 6 },
   };
 }
 

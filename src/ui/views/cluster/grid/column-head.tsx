@@ -198,10 +198,11 @@ function Ruler({ range, space, isPlain, isLive }: ColumnHeadProps): ReactNode {
   const hidden = more && fitting([more, `+${range.more}`, ''], 14, moreRoom);
   return (
     <p className="column-ruler" aria-hidden="true">
-      {!isPlain && head.width > 64 && (
-        <span style={{ width: head.width }}>{t('term {term}', { term })}</span>
+      {!isPlain && (
+        <span style={{ width: head.width }}>
+          {fitting([t('term {term}', { term }), t('term')], 13, log.x || head.width)}
+        </span>
       )}
-      {!isPlain && head.width <= 64 && <span style={{ width: head.width }}>{t('term')}</span>}
       {isLogNamed &&
         indexes.map((index, i) => (
           <span

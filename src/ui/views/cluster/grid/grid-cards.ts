@@ -2,11 +2,11 @@
 
 import type { CardModel, RangeCards } from '../../../../projections/pictures/cluster/cards.ts';
 import { boxIn, idOf, type Layout, type PicturePlan } from '../layout/layout.ts';
-import { smallTiles, tileGrid } from '../layout/tiles-layout.ts';
+import { favoredTiles, smallTiles, tileGrid } from '../layout/tiles-layout.ts';
 import { cardSpace, ROW_INSET, type CardSpace } from './card-space.ts';
 
 /** The widest tile, since one that filled a wide card would look like a part of the card. */
-const WIDEST_TILE = { usual: 150, favored: 280 };
+const WIDEST_TILE = { usual: 170, favored: 280 };
 
 /** The space of the column in which a card draws its log: that of its own Region, if it spans several columns. */
 export function logSpaceOf({ plan, ranges }: Layout, { parts, region }: CardModel): CardSpace {
@@ -32,14 +32,14 @@ export function layOutGrid(plan: PicturePlan, { ranges, cards }: RangeCards): La
       boxes.set(idOf.card(card), { x: left, y, width: x + width - left, height });
       const area = { ...data, x: x + data.x, y: y + data.y };
       const limit = ranges.find(({ startKey }) => startKey === range)?.fill?.limit ?? 1;
+      const filled = { ...area, width: Math.min(area.width, tiles.length * widest) };
+      const inLine = Math.max(perLine, Math.ceil(tiles.length / lines));
       const places =
         plan.topic === 'sizes'
           ? smallTiles(area, tiles, lines, limit)
-          : tileGrid(
-              { ...area, width: Math.min(area.width, tiles.length * widest) },
-              tiles.length,
-              Math.max(perLine, Math.ceil(tiles.length / lines)),
-            );
+          : plan.favorsKeys && plan.topic === undefined && tiles.length <= inLine
+            ? favoredTiles(filled, tiles)
+            : tileGrid(filled, tiles.length, inLine);
       places.forEach((place, i) => boxes.set(idOf.tile(store, tiles[i]?.bound ?? ''), place));
     }
   }

@@ -47,7 +47,7 @@ export interface GridPlan extends PicturePlan {
 function linkMargin({ faults, heads }: Overview, narrow: boolean): number {
   const isStore = (node: string): boolean => heads.some((head) => head.node === node);
   const labels = faults.filter(({ from, to }) => isStore(from) && isStore(to));
-  const widest = max(labels, ({ words }) => labelWidth(words, false) + 6) ?? 0;
+  const widest = max(labels, ({ words }) => labelWidth(words, false) + 14) ?? 0;
   return narrow ? clamp(6, widest, 56) : clamp(24, widest, 150);
 }
 
@@ -94,7 +94,8 @@ export function planGrid(
   const stripLeft = size.hasCorner ? 24 + NAME_WIDTH.usual + 8 : narrow ? 6 : 24;
   const actors =
     options.planActors?.(overview, size) ?? stripOf(overview, size, stripLeft, right - 2);
-  const footer = 4 + (traffic?.cost ? COST_NOTE : 0);
+  // A note may lie on the border of the last row's cards.
+  const footer = traffic?.cost ? COST_NOTE + 4 : 10;
   const fixed = actors.bottom + COLUMN_HEAD + groupsHeight(overview) + footer;
   // The lane gives up its height to the rows once they would not fit otherwise.
   const fullLane = actors.boxes.length === 0 ? 0 : LABEL_HEIGHT + 4;

@@ -1,12 +1,13 @@
 // Computes the lines that only the grid draws: the one that joins each Region's replicas, the arrows of replica moves, and
 // the lines from each client to the replicas and locks that it waits for.
 
-import { pairs } from 'd3';
+import { cross, pairs } from 'd3';
 import { t } from '../../../../language/translate.ts';
 import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { centreOf } from '../../../drawing/geometry.ts';
+import type { Lane } from '../../../drawing/lane-route.ts';
 import { stepAnchor } from '../layout/actors-layout.ts';
 import { boxIn, idOf } from '../layout/layout.ts';
 import { WAIT_TONES, type DrawnCluster, type PictureLine } from '../layout/lines.ts';
@@ -21,14 +22,15 @@ export const gridLines = (drawn: DrawnCluster): PictureLine[] => [
   ...groupLines(drawn),
 ];
 
-/** A line is solid between running replicas that no partition separates, and dashed otherwise. */
-function groupLines({
-  overview,
-  layout: { plan, boxes, ranges, cards },
-}: DrawnCluster): PictureLine[] {
+/**
+ * Joins each Region's replicas: by the arcs on which its leader's heartbeats travel if there is room for them, and else by
+ * a straight line. A line is solid between running replicas that no partition separates, and dashed otherwise.
+ */
+function groupLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
+  const { plan, boxes, ranges, cards } = layout;
   const { sides = [plan.stores] } = overview;
   return ranges.flatMap(({ region, startKey }) => {
-    const { x, disc, size, height } = cardSpace(plan, startKey);
+    const { x, disc, size, height, gutter } = cardSpace(plan, startKey);
     const [top, bottom] = size === 'disc' ? [disc.y, disc.y + disc.height] : [0, height];
     const end = ({ store }: CardModel, y: number) => ({
       x: x + centreOf(disc).x,
@@ -37,16 +39,18 @@ function groupLines({
     const members = plan.stores.flatMap((store) =>
       cards.filter((it) => it.store === store && it.region === region && it.startKey === startKey),
     );
-    return pairs(members).map(([a, b]): PictureLine => {
+    const line = (a: CardModel, b: CardModel, lane: Lane | null): PictureLine | [] => {
       const isJoined = sides.some((side) => side.includes(a.store) && side.includes(b.store));
-      return {
-        id: `${startKey} ${a.store}`,
-        lane: [end(a, bottom), end(b, top)],
-        tone: 'plain',
-        mark: 'thread',
-        isDashed: !isJoined || a.status === 'down' || b.status === 'down',
-      };
-    });
+      const isDashed = !isJoined || a.status === 'down' || b.status === 'down';
+      const id = `${startKey} ${a.store} ${b.store}`;
+      return lane === null ? [] : { id, lane, tone: 'plain', mark: 'thread', isDashed };
+    };
+    const leaders = gutter > 0 ? members.filter(({ status }) => status === 'leader') : [];
+    if (leaders.length === 0)
+      return pairs(members).flatMap(([a, b]) => line(a, b, [end(a, bottom), end(b, top)]));
+    return cross(leaders, members).flatMap(([a, b]) =>
+      a === b ? [] : line(a, b, routes.between(a.store, b.store, region)),
+    );
   });
 }
 

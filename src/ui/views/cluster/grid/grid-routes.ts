@@ -9,6 +9,9 @@ import { bottomOf, curveThrough, routesAlong, steppedPath, type Routes } from '.
 import { cardSpace, ROW_INSET, type CardSpace } from './card-space.ts';
 import { COLUMN_HEAD } from './grid-layout.ts';
 
+/** How far a link's arc bulges. Its label may need a wider margin, but the arcs would then dominate the picture. */
+const LINK_ARC = 36;
+
 /** An arc between two points that bulges to the left. It is wider for every row that it passes. */
 function arc(from: Point, to: Point, room: number, rowsApart: number): Lane {
   const x = Math.min(from.x, to.x) - room * clamp(0.6, 0.35 + 0.3 * rowsApart, 1.1);
@@ -38,7 +41,8 @@ export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
     if (a === undefined || b === undefined) return null;
     if (!isStore(from) && !isStore(to)) return steppedPath(bottomOf(a), laneY, bottomOf(b));
     const edge = (row: Box): Point => ({ x: row.x, y: centreOf(row).y });
-    if (isStore(from) && isStore(to)) return arc(edge(a), edge(b), a.x - 4, rowsApart(from, to));
+    if (isStore(from) && isStore(to))
+      return arc(edge(a), edge(b), Math.min(LINK_ARC, a.x - 4), rowsApart(from, to));
     const row = isStore(from) ? a : b;
     const x = row.x + storeHead - 3;
     return fromAbove(from, to, x, { x: x - 10, y: row.y + 5 });

@@ -44,6 +44,8 @@ function noteOf(card: CardModel, { note, data, size }: CardSpace): Note | null {
   }
   if (status === 'empty' && data.width === 0)
     return { wordings: [card.instead, ...role], kind: 'note', tone: 'replication' };
+  if (status === 'empty' && note.kind === 'tag' && size === 'line')
+    return { wordings: role, kind: 'note', tone: 'replication' };
   if (lockedKeys.length > 0 && data.width === 0)
     return { wordings: [lockedLabel(lockedKeys)], kind: 'lock', tone: 'lock' };
   const figures = size === 'marks' && amount ? [amount.words] : rates.filter(Boolean);

@@ -28,6 +28,23 @@ export function tileGrid(area: Box, count: number, perLine: number): Box[] {
   }));
 }
 
+/** The width that a key keeps beside those of a transaction, including its gap. */
+const BYSTANDER = 76;
+
+/** Puts the tiles in one line, and gives those that a client is using the width that the others can spare. */
+export function favoredTiles(area: Box, tiles: readonly TileModel[]): Box[] {
+  const used = tiles.filter(({ isInUse }) => isInUse).length;
+  const even = (area.width + TILE_GAP) / tiles.length;
+  const small = used === 0 ? even : Math.min(even, Math.max(BYSTANDER, even * 0.6));
+  const large = even + ((even - small) * (tiles.length - used)) / used;
+  let { x } = area;
+  return tiles.map(({ isInUse }) => {
+    const pitch = isInUse ? large : small;
+    x += pitch;
+    return { ...area, x: x - pitch, width: pitch - TILE_GAP };
+  });
+}
+
 /**
  * Stacks small tiles from left to right, so that `limit` keys fill the area. A pending split starts a new stack, and so
  * one straight cut can divide the card.

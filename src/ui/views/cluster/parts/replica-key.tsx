@@ -79,9 +79,9 @@ function UsualFace({ tile, box }: Props): ReactNode {
   // If there is no room for the status line, show the lock's expiry in preference to its role.
   const expiry = tile.lock && news === undefined ? tile.news.slice(1) : [];
   // A long tag must stay clear of the padlock.
-  const tagWidth = box.width < 170 ? widthBesideName : widthBesideName - 30;
+  const tagWidth = !tile.lock || box.width < 130 ? widthBesideName : widthBesideName - 26;
   const tagSize = box.width < 130 ? 12 : 14;
-  const tag = [...expiry, ...tags, ...(news && isFaded ? [] : progressWords(tile))].find(
+  const tag = [...expiry, ...tags, ...(news ? [] : progressWords(tile))].find(
     (words) => !isLow && textWidth(words, tagSize, true) <= tagWidth,
   );
   const { before, main, after: pending } = valuesOf(tile);
@@ -102,7 +102,7 @@ function UsualFace({ tile, box }: Props): ReactNode {
     );
   const hasOwnLine = box.height >= (news ? 96 : 56);
   const isInline = extra !== '' && (sizeFor(extra) >= (hasOwnLine ? 16 : 12) || mainText === '');
-  const proportional = Math.min((box.height - (news ? 20 : 0)) * 0.4, box.width * 0.3);
+  const proportional = Math.min((box.height - (news ? 14 : 0)) * 0.4, box.width * 0.3);
   const largest = isLow || tile.instead !== null ? 16 : clamp(17, proportional, isFaded ? 20 : 42);
   return (
     <span className="tile-face">

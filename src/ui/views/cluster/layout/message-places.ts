@@ -1,0 +1,104 @@
+// Gives each message in flight its path and its words, and places it for the moment shown so that no two pills overlap.
+
+import { pairs, sort } from 'd3';
+import { t } from '../../../../language/translate.ts';
+import { isRoutine, messageStyle } from '../../../../projections/pictures/cluster/message-style.ts';
+import type { Tone } from '../../../../projections/pictures/cluster/parts.ts';
+import type { Flight } from '../../../../projections/state/messages.ts';
+import type { World } from '../../../../projections/state/world.ts';
+import { messageLabel } from '../../../../projections/topics/network/message-label.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
+import { centreOf, mix, overlaps, type Box } from '../../../drawing/geometry.ts';
+import type { Lane } from '../../../drawing/lane-route.ts';
+import { laneLength, pointOn, progressOf } from '../../../drawing/message-path.ts';
+import { boxIn, LABEL_HEIGHT } from './layout.ts';
+import type { DrawnCluster } from './lines.ts';
+import { labelWidth, type Routes } from './routes.ts';
+
+const LABELED_MAX = 6;
+
+/** A routine message is drawn as a small tick, unless the user has interfered with it. */
+export const isTick = (flight: Flight): boolean =>
+  isRoutine(flight) && flight.heldAt === null && flight.moved === null;
+
+interface Message {
+  readonly flight: Flight;
+  readonly lane: Lane;
+  readonly tone: Tone;
+  readonly words: string | null;
+  /** The positions along the lane between which the message's pill travels. */
+  readonly clear: readonly number[];
+  /** Whether the pill may cover a card, because its path has no free space. */
+  readonly mayCover?: boolean;
+  /** The heights of the gaps between the rows that it passes. Where it would cover a card, it moves to the nearest. */
+  readonly gaps?: readonly number[];
+}
+
+export function messageOf(
+  world: World,
+  flight: Flight,
+  { layout, routes }: Pick<DrawnCluster, 'layout' | 'routes'>,
+  hasNumbers: boolean,
+): Message | null {
+  const { from, to, region, message: content } = flight;
+  const index = content.type === 'raft' ? content.message.entries.at(-1)?.index : undefined;
+  const lane = routes.between(from, to, region, index);
+  if (lane === null) return null;
+  const look = messageStyle(world, flight);
+  const tone = flight.doomed === null ? look.tone : 'fault';
+  if (isTick(flight)) return { flight, lane, tone, words: null, clear: [] };
+  const message = (hasNumbers ? null : look.words) ?? messageLabel(flight.message);
+  const words = flight.heldAt === null ? message : t('{message} (held back)', { message });
+  const { shape, stores } = layout.plan;
+  const isBetweenRows = shape === 'grid' && stores.includes(from) && stores.includes(to);
+  const clear = isBetweenRows ? [] : routes.clearParts(lane, labelWidth(words, true));
+  if (clear.length > 0 || shape === 'ring') return { flight, lane, tone, words, clear };
+  // Stop short of both ends, so that the pill does not hide what it leaves or what it reaches.
+  const margin = Math.min(0.4, LABEL_HEIGHT / 2 / laneLength(lane));
+  const rows = stores.map((store) => boxIn(layout.boxes, store));
+  const [first = 0, last = 0] = [from, to].map((store) => stores.indexOf(store)).toSorted();
+  // An entry does not wait in a gap, because it has only empty cells in its way.
+  const passed = isBetweenRows && index === undefined ? rows.slice(first, last + 1) : [];
+  const gaps = pairs(passed, (above, below) => (above.y + above.height + below.y) / 2);
+  return { flight, lane, tone, words, clear: [margin, 1 - margin], mayCover: true, gaps };
+}
+
+export function positionsAt(
+  messages: readonly Message[],
+  now: Micros,
+  routes: Routes,
+  { labels, textBox }: { readonly labels: readonly Box[]; readonly textBox: Box | undefined },
+) {
+  const taken = [...labels];
+  // Label each lane only once, because the chunks of a snapshot would all have the same text.
+  const laneLabels = new Map<Lane, string | null>();
+  const positions = messages.flatMap(({ flight, lane, words, clear, mayCover, gaps = [] }) => {
+    const progress = progressOf(flight, now);
+    if (progress === null) return [];
+    const part = mix(clear[0] ?? 0, clear.at(-1) ?? 1, progress);
+    const point = pointOn(lane, part);
+    const width = labelWidth(words ?? '', true);
+    const onLane = routes.labelAt(point, width);
+    const inGaps = sort(gaps, (y) => Math.abs(y - point.y)).map((y) =>
+      routes.labelAt({ ...point, y }, width),
+    );
+    const isFree = (place: Box): boolean => !taken.some((other) => overlaps(other, place));
+    const places = gaps.length === 0 || routes.isClear(onLane) ? [onLane, ...inGaps] : inGaps;
+    const usual = places.find(isFree) ?? onLane;
+    const isOnText = textBox !== undefined && overlaps(usual, textBox);
+    const box = isOnText ? { ...usual, x: textBox.x + textBox.width } : usual;
+    const hasWords =
+      words !== null &&
+      laneLabels.get(lane) !== words &&
+      taken.length < labels.length + LABELED_MAX &&
+      (mayCover === true || routes.isClear(box)) &&
+      (gaps.length === 0 || places.includes(usual)) &&
+      isFree(box);
+    if (hasWords) {
+      taken.push(box);
+      laneLabels.set(lane, words);
+    }
+    return [[flight.id, { ...(hasWords ? centreOf(box) : point), part, hasWords }] as const];
+  });
+  return new Map(positions);
+}
