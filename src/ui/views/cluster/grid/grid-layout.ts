@@ -53,7 +53,7 @@ function linkMargin({ faults, heads }: Overview, narrow: boolean): number {
 
 /** The height that the captions of zones or sides take, with the gaps between them. */
 const groupsHeight = ({ groups, groupedBy }: Overview): number =>
-  groupedBy === 'nothing' ? 0 : groups.length * (CAPTION + TEAR) - TEAR;
+  groupedBy === 'nothing' ? 0 : groups.length * (CAPTION + TEAR) - TEAR + 4;
 
 function stripOf(overview: Overview, size: LayoutSpace, x: number, right: number): ActorsPlan {
   const area = { x, y: 6, width: right - x };
@@ -110,7 +110,7 @@ export function planGrid(
   let y = top + COLUMN_HEAD;
   groups.forEach(({ stores }, i) => {
     if (groupedBy !== 'nothing') {
-      y += i > 0 ? TEAR : 0;
+      y += i > 0 ? TEAR : 4;
       boxes.set(idOf.group(i), { x: left, y, width: right - left, height: CAPTION });
       y += CAPTION;
     }

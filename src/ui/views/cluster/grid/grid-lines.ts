@@ -70,7 +70,15 @@ function moveLines({ overview, layout: { ranges, cards }, routes }: DrawnCluster
   return [...snapshots, ...moves].flatMap(({ region, from, to, words }, i): PictureLine | [] => {
     const lane = routes.between(from, to, region);
     if (lane === null) return [];
-    return { id: `move/${i}`, lane, words, tone: 'replication', mark: 'move', isDashed: false };
+    const line = {
+      id: `move/${i}`,
+      lane,
+      tone: 'replication',
+      mark: 'move',
+      isDashed: false,
+    } as const;
+    // A straight arrow runs through a narrow column, whose head names the move instead.
+    return lane.length > 2 ? { ...line, words } : line;
   });
 }
 

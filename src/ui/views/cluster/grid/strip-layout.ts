@@ -30,7 +30,7 @@ function clientItem(client: ClientCard, hasTwoLines: boolean): Item {
     return {
       id,
       least: CHIP,
-      wanted: Math.max(196, steady(caption)),
+      wanted: Math.max(206, steady(caption)),
       turn: status === 'up' ? 2 : 1,
     };
   const wanted = hasTwoLines ? Math.max(caption, stepsWidth(steps)) : caption + stepsWidth(steps);

@@ -62,7 +62,8 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
     !useInScene() &&
     steps.length === 0 &&
     status === 'up' &&
-    box.width >= MIN_WIDTH + (isInline ? captionWidth(client) - 20 : 0);
+    box.width >=
+      (isInline ? captionWidth(client) + textWidth(t('Write or read'), 14) + 22 : MIN_WIDTH);
   const does = series([doing, ...(startTs === null ? steps.map(({ words }) => words) : [])]);
   const title = t('Client {name}', { name });
   const showsTitle =

@@ -47,7 +47,12 @@ export function StoreLoads({
         const isLineTaken = Boolean(remark) || work[0]?.kind === 'refused' || narrow;
         const bar = isLineTaken
           ? { x: row.x + 8, y: row.y + row.height - 4, width: names - 16, height: 4 }
-          : { x: row.x + 8, y: row.y + row.height / 2 + 7, width: names - 54, height: 8 };
+          : {
+              x: row.x + 8,
+              y: row.y + row.height / 2 + (row.height < 48 ? 7 : 11),
+              width: names - 54,
+              height: 8,
+            };
         return (
           <Fragment key={store}>
             <Queue
