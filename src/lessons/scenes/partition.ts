@@ -54,7 +54,7 @@ export const partition = defineScene({
           {
             id: 'waits',
             text: 'Wait for S1 to return',
-            why: 'They cannot know whether [S1](store:s1) will ever return. Three of five votes elect [S3](store:s3), which starts its term with a no-op. S1 still thinks it leads.',
+            why: 'They cannot know whether [S1](store:s1) will ever return. Three of five votes elect [S3](store:s3), which starts its term with an empty entry. S1 still thinks it leads.',
           },
         ],
         answer: "leaders('r1').length == 2 ? 'elects' : 'waits'",
@@ -67,7 +67,7 @@ export const partition = defineScene({
       expect: ["leaders('r1').includes('s3')", "peer('s1').term == $term", '$next > $term'],
       highlight: ['store:s1', 'store:s3'],
       title: 'They elect S3.',
-      say: '[S3](store:s3) gets three of five votes, and starts term {{$next}} with an empty entry, a no-op. [S1](store:s1) hears nothing, and still thinks it leads.',
+      say: '[S3](store:s3) gets three of five votes, and starts term {{$next}} with an empty entry, a no-op: “term {{$next}} begins”. [S1](store:s1) hears nothing, and still thinks it leads.',
     },
     {
       id: 'steps-down',

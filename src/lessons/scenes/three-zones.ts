@@ -48,7 +48,7 @@ export const threeZones = defineScene({
       ],
       highlight: ['store:s1', 'store:s2'],
       title: 'Two of three replicas share one place.',
-      say: 'Five stores are in three places, called zones. [S1](store:s1) and [S2](store:s2) are side by side, S3 and S4 are 20 ms away, and S5 is 80 ms away. One power cut could take two replicas.',
+      say: 'Five stores are in three places, called zones. [S1](store:s1) and [S2](store:s2) are in the same one, S3 and S4 are 20 ms away, and S5 is 80 ms away. One power cut could take two replicas.',
     },
     {
       id: 'labels',
