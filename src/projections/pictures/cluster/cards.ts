@@ -74,8 +74,6 @@ export interface CardModel extends Bounds {
   readonly region: RegionId;
   readonly status: ReplicaStatus;
   readonly role: string;
-  /** Set if the card is titled with its Region's name, in which case `role` holds that name. */
-  readonly namesRegion?: true;
   readonly term: number;
   /** The last index that this replica knows to be committed. */
   readonly commit: number;

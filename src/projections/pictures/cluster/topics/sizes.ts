@@ -3,9 +3,8 @@
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Region } from '../../../../tikv/raftstore/region.ts';
-import { asksForVotes } from '../../../topics/raft/replica-status.ts';
 import type { World } from '../../../state/world.ts';
-import { type CardModel, type TileModel, withTiles } from '../cards.ts';
+import { type TileModel, withTiles } from '../cards.ts';
 import type { ClientCard, ClientStep } from '../parts.ts';
 import { rangeNames } from '../ranges.ts';
 import type { PictureTopic } from './topic.ts';
@@ -40,17 +39,6 @@ function withRegionCache(world: World, card: ClientCard): ClientCard {
   return { ...card, doing, steps, waits: [], startTs: null };
 }
 
-/** Titles a replica's card with its Region instead of its role, because stores disagree on Regions during a split. */
-function withRegionTitle(card: CardModel): CardModel {
-  const { region, status, role, notes } = card;
-  return {
-    ...card,
-    role: t('Region {region}', { region }),
-    namesRegion: true,
-    notes: asksForVotes(status) ? [t('no leader yet')] : [...notes, role],
-  };
-}
-
 /** The variant for students who have not learned about a client's Region cache yet. */
 export const SIZES_WITHOUT_MAPS: PictureTopic = {
   name: 'sizes',
@@ -60,7 +48,7 @@ export const SIZES_WITHOUT_MAPS: PictureTopic = {
     const all = cards.flatMap(({ parts }) => parts.flatMap(({ tiles }) => tiles));
     const applied = new Set(all.flatMap(({ bound, value }) => (value === null ? [] : bound)));
     const counted = (tile: TileModel): TileModel | [] => (applied.has(tile.bound) ? tile : []);
-    return { ranges, cards: cards.map((card) => withRegionTitle(withTiles(card, counted))) };
+    return { ranges, cards: cards.map((card) => withTiles(card, counted)) };
   },
 };
 

@@ -50,8 +50,8 @@ export function MarksKey({
   const { y } = boxIn(boxes, idOf.column(plan.ranges[0]?.startKey ?? ''));
   const isTaken = options.hasCorner && y < 60;
   if (plan.storeHead < NAME_WIDTH.usual || isTaken || plan.detail === 'plain') return null;
-  const sizes = ranges.map(({ startKey }) => cardSpace(plan, startKey).size);
-  const hasSigns = sizes.some((size) => size === 'disc' || size === 'marks');
+  const spaces = ranges.map(({ startKey }) => cardSpace(plan, startKey));
+  const hasSigns = spaces.some(({ size }) => size === 'disc' || size === 'marks');
   const { x } = boxIn(boxes, plan.stores[0] ?? '');
   const item = (mark: string, ...wordings: string[]): ReactNode => (
     <span>
@@ -67,7 +67,7 @@ export function MarksKey({
     >
       {hasSigns && item('leader', t('leader'))}
       {!overview.traffic && item('timer', t('election timer'))}
-      {sizes.some((size) => size !== 'disc') && item('commit', t('committed'))}
+      {spaces.some(({ log }) => log.width > 0) && item('commit', t('committed'))}
     </p>
   );
 }

@@ -21,8 +21,7 @@ interface Note {
 }
 
 /** Alternative words for a replica's role. */
-export function roleWordings({ status, role, namesRegion }: CardModel): string[] {
-  if (namesRegion) return [role];
+export function roleWordings({ status, role }: CardModel): string[] {
   if (status === 'down') return [t('down')];
   return status === 'pre-candidate' ? [role, t('pre-vote')] : [role];
 }

@@ -36,7 +36,7 @@ export function cellOf({
   const { store, region, status, role, notes, numbers, lockedKeys, amount, rates } = card;
   const facts = [
     t('{store}, Region {region}', { store: longName(store), region }),
-    ...(card.namesRegion ? [] : [role]),
+    role,
     ...notes,
     ...card.gap.slice(-1),
     ...(isPlain ? [] : numbers),
