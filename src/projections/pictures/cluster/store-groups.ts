@@ -69,8 +69,8 @@ export interface StoreGroups {
   readonly zoneLinks?: readonly ZoneLink[];
   /** The link faults that the grouping does not already show. */
   readonly faults: readonly LinkFault[];
-  /** Whether network delays are shown on arcs between stores, instead of as labels in the gaps between zones. */
-  readonly hasDelaysOnArcs?: boolean;
+  /** Whether the zones' captions state their delays, so that `zoneLinks` need no labels. */
+  readonly hasDelaysInCaptions?: boolean;
 }
 
 /** Groups the stores by side if the network is partitioned. Each side's caption says whether it has a majority. */

@@ -105,11 +105,11 @@ test('zones are grouped by their delays, with or without labels', async () => {
     expect(after(step)).toMatchObject({
       zoneLinks: [{ delay: 20_000 }, { delay: 80_000 }],
       groups: [{ stores: ['s1', 's2'] }, { stores: ['s3', 's4'] }, { stores: ['s5'] }],
-      faults: [
-        { from: 's1', to: 's3' },
-        { from: 's1', to: 's5' },
-      ],
+      faults: [],
     });
+  expect(after('spread').groups.map(({ captions }) => captions[0]?.replaceAll(/\s/g, ' '))).toEqual(
+    ['Zone z1', 'Zone z2 · 20 ms from S1', 'Zone z3 · 80 ms from S1'],
+  );
   expect(after('distances').verdict).toContain('One zone holds 2 of 3 replicas');
   expect(after('nearest').verdict).toMatch(/S1 and S3 are the nearest majority: 20\sms there/);
   expect(after('zone-lost').verdict).toMatch(/S1 and S5 are the nearest majority: 80\sms there/);

@@ -3,14 +3,13 @@
 
 import { rich, t } from '../../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
-import { canDecide, isAlive, leaderOf } from '../../../topics/cluster/selectors.ts';
+import { canDecide, leaderOf } from '../../../topics/cluster/selectors.ts';
 import { mapRegions } from '../../../topics/cluster/region-map.ts';
 import { asFault, asSuccess, verdict, type FigureVerdict } from '../../figures/kit/figure.ts';
-import { duration, nodeNames } from '../../../state/format.ts';
+import { duration, nodeName, nodeNames } from '../../../state/format.ts';
 import { linkKey, type World } from '../../../state/world.ts';
 import { availabilityOf } from '../../../topics/status/availability.ts';
 import type { CardModel } from '../cards.ts';
-import { connects, type LinkFault } from '../store-groups.ts';
 import { FRESH_FOR } from '../store-keys.ts';
 import type { Overview } from '../stores-overview.ts';
 import type { PictureTopic } from './topic.ts';
@@ -66,24 +65,23 @@ function zonesVerdict(world: World): FigureVerdict {
   return verdict(parts, working.length < voters.length ? 'lock' : 'commit');
 }
 
-/** Shows each zone's delay from the leader on an arc. Labels between zones would suggest that the delays add up. */
+/** Adds each zone's delay from the leader to its caption. Delays between neighbors would suggest that they add up. */
 function withDelaysFromLeader(world: World, usual: Overview): Overview {
-  const { groups, groupedBy, stripes, faults } = usual;
-  const all = Object.keys(stripes);
-  const empty = all.filter((store) => !stripes[store]?.some(Boolean));
-  const from = all.find((store) => stripes[store]?.[0] === 'leader');
-  const needsLabels =
+  const { groupedBy, stripes } = usual;
+  const leader = Object.keys(stripes).find((store) => stripes[store]?.[0] === 'leader');
+  const needsLinks =
     world.geography.distances.length > 0 || usual.zoneLinks?.some(({ isCut }) => isCut);
-  if (groupedBy !== 'zone' || needsLabels || from === undefined) return usual;
-  const others = faults.filter((fault) => !isMereDistance(world, fault));
-  const arcs = groups.flatMap(({ stores }): LinkFault | [] => {
-    const to = stores.find((store) => !empty.includes(store)) ?? stores[0] ?? from;
-    if (to === from || stores.includes(from) || others.some((fault) => connects(fault, from, to)))
-      return [];
-    const words = duration(latencyOf(world, from, to));
-    return { from, to, words, tone: isAlive(world, to) ? 'replication' : 'plain' };
+  if (groupedBy !== 'zone' || needsLinks || leader === undefined) return usual;
+  const groups = usual.groups.map((group) => {
+    const { stores, captions } = group;
+    const to = stores.find((store) => stripes[store]?.some(Boolean)) ?? stores[0];
+    if (to === undefined || stores.includes(leader)) return group;
+    const delay = duration(latencyOf(world, leader, to));
+    const distance = t('{delay} from {store}', { delay, store: nodeName(leader) });
+    return { ...group, captions: [...captions.map((it) => `${it} · ${distance}`), distance] };
   });
-  return { ...usual, faults: [...others, ...arcs], hasDelaysOnArcs: true };
+  const faults = usual.faults.filter((fault) => !isMereDistance(world, fault));
+  return { ...usual, groups, faults, hasDelaysInCaptions: true };
 }
 
 /** Whether a follower's store has just restarted and the follower has caught up with the leader's applied index. */
@@ -97,11 +95,10 @@ export const ZONES: PictureTopic = {
   name: 'zones',
   heading: () => ({
     title: t('Stores and their zones'),
-    about: t('the labels say how long a message takes'),
+    about: t('each time is for one message, one way'),
   }),
   verdict: zonesVerdict,
-  // Hide replica moves, because their arrows would look like the arcs that show distances.
-  overview: (world, usual) => ({ ...withDelaysFromLeader(world, usual), moves: [] }),
+  overview: withDelaysFromLeader,
   cards: (world, now, { ranges, cards }) => ({
     ranges,
     cards: cards.map((card) =>

@@ -25,11 +25,11 @@ import { useTools } from '../use-tools.ts';
 const PADDING = 4;
 
 export function Zones({ overview, layout: { boxes } }: DrawnCluster): ReactNode {
-  const { groups, zoneLinks = [], hasDelaysOnArcs } = overview;
+  const { groups, zoneLinks = [], hasDelaysInCaptions } = overview;
   return groups.map(({ zone, captions, stores, actors = [] }, i) => {
     const caption = boxIn(boxes, idOf.group(i));
     const frame = boundingBox([caption, ...stores.map((store) => boxIn(boxes, store))]);
-    const links = hasDelaysOnArcs ? [] : zoneLinks.filter(({ to }) => to === i);
+    const links = hasDelaysInCaptions ? [] : zoneLinks.filter(({ to }) => to === i);
     const room = caption.width / (links.length + 1) - 16;
     // The clients and PD are drawn in the strip above, so the caption says which of them are here.
     const company = t('with {nodes}', { nodes: series(actors.map(nodeName)) });
