@@ -24,6 +24,8 @@ export interface ColumnHeadProps {
   /** Whether the column is wider than the rest, or null if it can be neither opened nor closed. */
   readonly isOpen: boolean | null;
   readonly isSelected: boolean;
+  /** Whether a lesson or the selection refers to the Region, whose id then comes before most other words. */
+  readonly isPointedAt: boolean;
   /** Whether to leave out terms and indexes. */
   readonly isPlain: boolean;
   /** Whether to leave out the Region's id and size. */
@@ -115,7 +117,7 @@ export const ColumnHead = memo(function ColumnHead(props: ColumnHeadProps): Reac
 }, equalPlain);
 
 /** Chooses the words beside a wide column's name, as far as they fit. Its state comes first. */
-function detailsOf({ range, remark, hidesRegion }: ColumnHeadProps, width: number) {
+function detailsOf({ range, remark, hidesRegion, isPointedAt }: ColumnHeadProps, width: number) {
   const { region, fill, membership } = range;
   let room = width;
   const take = (wordings: readonly string[]): string => {
@@ -125,11 +127,13 @@ function detailsOf({ range, remark, hidesRegion }: ColumnHeadProps, width: numbe
   };
   const cut = take(cutWordings(range));
   const state = take(remark && cut === '' ? [remark.words] : []);
-  const members = take(membership === null ? [] : [membership]);
   const id = hidesRegion ? [] : [t('Region {region}', { region })];
+  const pointedId = take(isPointedAt ? id : []);
+  const members = take(membership === null ? [] : [membership]);
   const amounts = fill && !hidesRegion ? fillWordings(fill) : [];
   // The id gives way to a short wording of the size, but not to the longest.
-  const idFirst = take(textWidth(`${id[0]}  ${amounts[1]}`, 14, true) < room - 20 ? id : []);
+  const idFirst =
+    pointedId || take(textWidth(`${id[0]}  ${amounts[1]}`, 14, true) < room - 20 ? id : []);
   const amount = take(amounts);
   return { cut, state, members, amount, idWords: idFirst || take(id) };
 }
@@ -228,19 +232,31 @@ function Ruler({ range, space, isPlain, isLive }: ColumnHeadProps): ReactNode {
   );
 }
 
-/** The one line of a column that has marks: its trouble, that it is the fullest, or else its term. */
-function State({ range, space, remark, isFullest, isPlain }: ColumnHeadProps): ReactNode {
-  const { fill, term } = range;
+/** The one line of a column that has marks: its trouble, its id, that it is the fullest, or else its term. */
+function State({
+  range,
+  space,
+  remark,
+  isFullest,
+  isPlain,
+  isPointedAt,
+}: ColumnHeadProps): ReactNode {
+  const { region, fill, term } = range;
+  const id = isPointedAt ? [t('Region {region}', { region })] : [];
   const cut = cutWordings(range);
   const percent = fill ? fillWordings(fill).slice(-1) : [];
   const fullest = isFullest
     ? [...percent.map((amount) => t('fullest: {amount}', { amount })), t('fullest')]
     : [];
   const usual = isPlain ? percent : [t('term {term}', { term })];
-  const wordings = [cut, remark ? [remark.words] : [], fullest, usual].find((it) => it.length > 0);
+  const wordings = [cut, remark ? [remark.words] : [], id, fullest, usual].find(
+    (it) => it.length > 0,
+  );
   const { text, size } = fitted(wordings ?? [], [12, 14], space.width + 4);
   const tone =
-    cut.length > 0 ? 'replication' : (remark?.tone ?? (isFullest ? 'replication' : 'plain'));
+    cut.length > 0
+      ? 'replication'
+      : (remark?.tone ?? (isFullest && !isPointedAt ? 'replication' : 'plain'));
   return (
     <p
       className="column-state"

@@ -91,6 +91,7 @@ function GridStores(props: ShapeProps): ReactNode {
                   : null
               }
               isSelected={selection?.type === 'region' && selection.region === range.region}
+              isPointedAt={opening.pointedAt.includes(range.region)}
               isPlain={look.isPlain}
               hidesRegion={options.hidesRegion === true}
               isLive={isLive}

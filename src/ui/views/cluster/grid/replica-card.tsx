@@ -29,7 +29,8 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   const { log, data, size } = logSpace;
   const shift = logSpace.x - box.x;
   const hasCard = space.size !== 'disc';
-  const hasArrow = size === 'line' && log.width > 0 && data.width > 0;
+  const hasArrow =
+    size === 'line' && log.width > 0 && data.width > 0 && card.amount?.kind !== 'vote';
   const summary = size === 'marks' && card.amount ? '' : (card.amount?.words ?? card.instead);
   return (
     <StoreCard

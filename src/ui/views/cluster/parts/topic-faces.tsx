@@ -49,7 +49,7 @@ const Check = ({ tile: { check, print }, box }: Props): ReactNode =>
       className="tile-check ellipsis"
       data-names="mark:checks"
       data-tone={print?.wasMissing ? 'fault' : 'replication'}
-      data-narrow={box.width < 190 || undefined}
+      data-narrow={textWidth(check, 14, true) > box.width - 26 || undefined}
     >
       {check}
     </span>
