@@ -92,9 +92,8 @@ interface Props {
 /** The title above the picture. */
 function ClusterHeader({ phone, isInCorner, hasTraffic }: Props): ReactNode {
   const count = useModel(countRegions);
-  const isInScene = useInScene();
-  // On a phone, drop the title during a lesson or under traffic, to make room for the picture.
-  if ((isInScene || hasTraffic) && phone) return null;
+  // A phone needs the height for the picture.
+  if (phone) return null;
   return (
     <PictureHead
       isInCorner={isInCorner}

@@ -69,8 +69,25 @@ function discOnly({ width, height }: Size): Inside {
   };
 }
 
+/** On a phone, even two Regions get only marks, so a low card gives its line of text to one tile. */
+function withOneTile({ width, height }: Size): Inside {
+  const head = { width: 32, height };
+  const body = { x: head.width + 3, width: width - head.width - 7 };
+  return {
+    head,
+    disc: discIn(head.width, (height - 26) / 2, 26),
+    log: { ...body, y: 4, height: 7 },
+    cellWidth: 10,
+    isLogNamed: false,
+    note: { ...body, kind: 'tag', y: height - 7, height: 18 },
+    data: { ...body, y: 14, height: height - 18 },
+  };
+}
+
 function withMarks(plan: PicturePlan, { width, height }: Size): Inside {
   const hasData = hasTiles(plan) && height >= 82;
+  if (hasTiles(plan) && !hasData && isNarrow(plan.width) && width >= 120 && height >= 44)
+    return withOneTile({ width, height });
   const band = hasData ? 42 : Math.min(height, 60);
   const top = hasData ? 0 : (height - band) / 2;
   const size = Math.min(band - 6, width < 130 ? 22 : 28);

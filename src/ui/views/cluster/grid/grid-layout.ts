@@ -27,7 +27,7 @@ export const NAME_WIDTH = { usual: 104, phone: 88, upright: 46 };
 const QUEUE_WIDTH = { usual: 96, phone: 36 };
 /** The height of the note on simulated costs, below the stores. */
 export const COST_NOTE = 20;
-const ROW = { lowest: 33, touchable: 44, upright: 88, roomy: 104, highest: 136, withTopic: 190 };
+const ROW = { lowest: 33, touchable: 44, upright: 88, highest: 136, withTopic: 190 };
 const TEAR = 14;
 
 export interface GridOptions {
@@ -59,9 +59,11 @@ function stripOf(overview: Overview, size: LayoutSpace, x: number, right: number
   const area = { x, y: 6, width: right - x };
   const stores = overview.heads.length;
   const free = size.height - STRIP.twoLines - 100 - groupsHeight(overview);
-  const isCramped = !fitsInOneLine(overview, area.width) && free >= stores * 50;
-  const hasTwoLines = isNarrow(size.width) || isCramped || free >= stores * (ROW.highest + 20);
-  return planStrip(overview, { ...area, height: hasTwoLines ? STRIP.twoLines : STRIP.oneLine });
+  const isCramped = !fitsInOneLine(overview, area.width) && free >= stores * 54;
+  const narrow = isNarrow(size.width);
+  const hasTwoLines = isCramped || free >= stores * (narrow ? ROW.upright : ROW.highest + 20);
+  const oneLine = narrow ? ROW.touchable : STRIP.oneLine;
+  return planStrip(overview, { ...area, height: hasTwoLines ? STRIP.twoLines : oneLine });
 }
 
 function rowHeights(
