@@ -39,7 +39,7 @@ import {
   roleWord,
 } from './card-words.ts';
 import { replicaKey, isListComplete, keysIn, lockedKeysOn, mayBeLost } from './replica-keys.ts';
-import { replicasOn, replicaTableOf, type KeyRange } from './ranges.ts';
+import { replicasOn, replicaTableOf, type PictureRange } from './ranges.ts';
 import { isNamesake } from './stored-key.ts';
 import { txnNotes, type TxnNotes } from './txn-notes.ts';
 import { cardLog, shownIndexes, type LogCell } from './card-log.ts';
@@ -110,7 +110,7 @@ export const withTiles = (
   parts: card.parts.map(({ range, tiles }) => ({ range, tiles: tiles.flatMap(change) })),
 });
 
-export interface DrawnRange extends KeyRange {
+export interface DrawnRange extends PictureRange {
   /** The number of the range's keys that are hidden for lack of space. */
   readonly more: number;
   /** Whether all of the range's keys are known. If not, `more` is only a lower bound. */
@@ -144,7 +144,7 @@ export interface Capacity {
 
 export interface CardOptions {
   /** Returns null for a range that is too narrow for cards, or that is not drawn. */
-  readonly capacityOf: (range: KeyRange) => Capacity | null;
+  readonly capacityOf: (range: PictureRange) => Capacity | null;
   /** The encoded keys that have the highest priority when a card cannot show all of its keys. */
   readonly chosen: readonly Bytes[];
   /** The encoded keys that clients are using. They take priority over idle keys when a card cannot show them all. */
@@ -219,7 +219,7 @@ export function cardsOf(world: World, now: Micros, options: CardOptions): RangeC
  * Lists the keys that a range could show. At the detail level `plain`, this includes one key from `chosen` that no store
  * has, so that the user can see that it was lost.
  */
-function listedKeys(world: World, range: KeyRange, { detail, chosen }: CardOptions) {
+function listedKeys(world: World, range: PictureRange, { detail, chosen }: CardOptions) {
   const storedKeys = keysIn(world, range);
   const bound = chosen.find(
     (it) => regionHolds(range, it) && storedKeys.every((key) => key.bound !== it),

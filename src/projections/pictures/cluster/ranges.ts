@@ -24,14 +24,14 @@ import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { keySpacesOf } from './replica-keys.ts';
 
-export interface KeyRange extends Bounds {
+export interface PictureRange extends Bounds {
   readonly region: RegionId;
   /** The range's key space. It is set only if the cluster has both raw and transactional keys or boundaries. */
   readonly space: KeySpace | null;
 }
 
 export interface ReplicaTable {
-  readonly ranges: readonly KeyRange[];
+  readonly ranges: readonly PictureRange[];
   /** For each store, its replica in each range. A replica that has missed a split spans several ranges. */
   readonly replicas: ReadonlyMap<NodeId, readonly (Replica | undefined)[]>;
 }
@@ -75,10 +75,10 @@ export const replicaTableOf = untilChange((world): ReplicaTable => {
  * Ranks the replicas that overlap a range. An initialized one wins, because a new Region's empty replica can exist while
  * the old replica still holds the keys.
  */
-const priorityOf = (replica: Replica | undefined, { region }: KeyRange): number =>
+const priorityOf = (replica: Replica | undefined, { region }: PictureRange): number =>
   replica === undefined ? -1 : 2 * Number(replica.initialized) + Number(replica.region === region);
 
-function rangesOf(world: StableWorld): KeyRange[] {
+function rangesOf(world: StableWorld): PictureRange[] {
   const regions = mapRegions(world).map(({ region }) => region);
   const borders = new Set(regions.map(({ startKey }) => startKey));
   if (borders.size === 0) return [];
@@ -93,7 +93,7 @@ function rangesOf(world: StableWorld): KeyRange[] {
   if (hasBoth && !known.some((bound) => bound >= RAW_END && bound <= TXN_START))
     known.push(RAW_END);
   const starts = known.toSorted();
-  return starts.flatMap((startKey, i): KeyRange | [] => {
+  return starts.flatMap((startKey, i): PictureRange | [] => {
     const region = regions[rangeAt(regions, startKey)];
     if (region === undefined) return [];
     const space = hasBoth ? (startKey < RAW_END ? 'raw' : 'txn') : null;

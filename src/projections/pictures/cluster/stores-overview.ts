@@ -10,7 +10,7 @@ import { storeGroupsOf, type StoreGroups } from './store-groups.ts';
 import type { ClientCard, ReplicaMove, PdCard, RegionRemark } from './parts.ts';
 import { regionRemarks } from './remarks.ts';
 import { lockedRegions } from './replica-keys.ts';
-import { replicaTableOf, type KeyRange } from './ranges.ts';
+import { replicaTableOf, type PictureRange } from './ranges.ts';
 import type { TrafficPicture } from './traffic-picture.ts';
 import type { TopicName } from '../views/view-row.ts';
 
@@ -22,7 +22,7 @@ export interface Overview extends StoreGroups {
   readonly clients: readonly ClientCard[];
   readonly pd: PdCard | null;
   readonly moves?: readonly ReplicaMove[];
-  readonly ranges: readonly KeyRange[];
+  readonly ranges: readonly PictureRange[];
   readonly remarks: Readonly<Record<RegionId, RegionRemark>>;
   /** For each store, the status of its replica in each range. */
   readonly stripes: Readonly<Record<NodeId, readonly (ReplicaStatus | null)[]>>;

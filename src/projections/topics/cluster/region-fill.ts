@@ -47,7 +47,8 @@ const fillsOf = untilChange((world) => {
 
 /** Returns the store that has applied the most of a Region's log, or an empty id if none has a replica. */
 function newestStore({ replicas }: StableWorld, region: RegionId): NodeId {
-  let [newest, most] = ['', -1];
+  let newest = '';
+  let most = -1;
   for (const store in replicas) {
     const applied = replicas[store]?.[region]?.applied ?? -1;
     if (applied > most) [newest, most] = [store, applied];

@@ -11,7 +11,7 @@ import {
   isListComplete,
   lockedRegions,
 } from '../../../projections/pictures/cluster/replica-keys.ts';
-import { replicaTableOf, type KeyRange } from '../../../projections/pictures/cluster/ranges.ts';
+import { replicaTableOf, type PictureRange } from '../../../projections/pictures/cluster/ranges.ts';
 import { keepWorld } from '../../../projections/state/copy-on-write.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -159,7 +159,7 @@ class Moment {
 
   #compareCard(
     seen: ObservedStore,
-    row: KeyRange,
+    row: PictureRange,
     drawn: Replica | undefined,
     tiles: readonly TileModel[],
   ): void {

@@ -54,7 +54,11 @@ export function PinnedBands({ timeline, layout, top, height }: PinnedProps) {
         />
       ))}
       {timeline.commits.map(({ key, at }) => (
-        <path key={key} className="commit-line" d={`M${layout.x(at)} ${top - 3}V${top + height}`} />
+        <path
+          key={key}
+          className="commit-instant"
+          d={`M${layout.x(at)} ${top - 3}V${top + height}`}
+        />
       ))}
     </g>
   );

@@ -120,7 +120,7 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
       <svg className="timeline-above" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
         {selectedTxn !== undefined && selectedTxn.committedAt !== null && (
           <path
-            className="commit-line"
+            className="commit-instant"
             d={`M${layout.x(selectedTxn.committedAt)} ${rows.marks}V${rows.foot}`}
           />
         )}

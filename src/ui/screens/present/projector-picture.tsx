@@ -15,7 +15,7 @@ import { useManyRegions, useView } from '../../state/view/use-view.ts';
 import { resolveView } from '../../../projections/pictures/views/names.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 import { ClusterPicture } from '../../views/cluster/cluster-picture.tsx';
-import type { PictureOptions } from '../../views/cluster/picture-options.ts';
+import type { PictureOptions } from '../../views/cluster/parts/picture-options.ts';
 import { Totals } from '../../views/cluster/account-totals.tsx';
 import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
 import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';

@@ -9,7 +9,7 @@ import { cardSpace } from '../../views/cluster/grid/card-space.ts';
 import { planGrid } from '../../views/cluster/grid/grid-layout.ts';
 import { planRing } from '../../views/cluster/ring/ring-layout.ts';
 import { boxIn, type LayoutSpace } from '../../views/cluster/layout/layout.ts';
-import type { PictureOptions } from '../../views/cluster/picture-options.ts';
+import type { PictureOptions } from '../../views/cluster/parts/picture-options.ts';
 import type { TrafficParts } from '../../views/cluster/use-traffic.ts';
 
 const BASE_FONT_SIZE = 14;

@@ -16,7 +16,7 @@ import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { unitOf } from '../../actions/lesson/present-layout.ts';
 import { useSize } from '../../components/use-size.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
-import type { PictureOptions } from '../../views/cluster/picture-options.ts';
+import type { PictureOptions } from '../../views/cluster/parts/picture-options.ts';
 import { useTraffic } from '../../views/cluster/use-traffic.ts';
 import { scaleIn } from '../present/projector-scale.ts';
 

@@ -12,7 +12,7 @@ import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
 import { idOf, tileIds } from '../../views/cluster/layout/layout.ts';
 import type { Tag, Tags } from '../../views/cluster/parts/tags.tsx';
-import type { PictureOptions } from '../../views/cluster/picture-options.ts';
+import type { PictureOptions } from '../../views/cluster/parts/picture-options.ts';
 import { historyDiffOf, differencesOf, type HistoryDiff } from './differences.ts';
 import { clusterStateOf } from './what-if-model.ts';
 

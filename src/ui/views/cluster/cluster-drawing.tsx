@@ -15,8 +15,8 @@ import { LineLayer } from './parts/line-layer.tsx';
 import { MessageLayer } from './parts/message-layer.tsx';
 import { TopicFaces } from './parts/replica-key.tsx';
 import { TagLayer } from './parts/tags.tsx';
-import type { PictureOptions } from './picture-options.ts';
-import type { Opening, PictureShape } from './picture-shape.ts';
+import type { PictureOptions } from './parts/picture-options.ts';
+import type { OpenColumns, PictureShape } from './parts/picture-shape.ts';
 import { boundOfKey } from './use-attention.ts';
 import { useClick } from './use-click.ts';
 import { useDragAndDrop } from './use-drag-and-drop.ts';
@@ -26,7 +26,7 @@ import type { TrafficParts } from './use-traffic.ts';
 
 interface Props extends Omit<DrawnCluster, 'routes'> {
   readonly shape: PictureShape;
-  readonly opening: Opening;
+  readonly opening: OpenColumns;
   readonly options: PictureOptions;
   readonly traffic: TrafficParts | null;
   /** Whether too much is happening to draw messages and timers. */
@@ -86,6 +86,8 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
           opening={opening}
           remarks={{ ...(!options.isBare && overview.remarks), ...costs.regions }}
           costs={costs.stores}
+          RingSides={extras?.RingSides}
+          ZoneMenu={tools?.ZoneMenu}
         />
       </TopicFaces>
       {traffic && <traffic.StoreLoads {...drawn} />}

@@ -4,7 +4,7 @@
 import { memo, useMemo, useRef, useState, type ReactNode } from 'react';
 import { cardsOf } from '../../../projections/pictures/cluster/cards.ts';
 import { withEmphasis } from '../../../projections/pictures/cluster/emphasis.ts';
-import type { KeyRange } from '../../../projections/pictures/cluster/ranges.ts';
+import type { PictureRange } from '../../../projections/pictures/cluster/ranges.ts';
 import {
   storesOverview,
   type Overview,
@@ -16,8 +16,8 @@ import { px } from '../../drawing/place.ts';
 import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { ClusterDrawing } from './cluster-drawing.tsx';
 import type { PicturePlan } from './layout/layout.ts';
-import type { PictureOptions } from './picture-options.ts';
-import type { Opening, PictureShape } from './picture-shape.ts';
+import type { PictureOptions } from './parts/picture-options.ts';
+import type { OpenColumns, PictureShape } from './parts/picture-shape.ts';
 import { planRing } from './ring/ring-layout.ts';
 import { RING } from './ring/ring-stores.tsx';
 import { useAttention, type Attention } from './use-attention.ts';
@@ -120,7 +120,7 @@ export const ClusterPicture = memo(function ClusterPicture(
   );
 });
 
-interface PlannedProps extends Pick<Opening, 'open' | 'openColumn'> {
+interface PlannedProps extends Pick<OpenColumns, 'open' | 'openColumn'> {
   readonly plan: PicturePlan;
   readonly shape: PictureShape;
   readonly overview: Overview;
@@ -158,7 +158,7 @@ function PlannedPicture(props: PlannedProps): ReactNode {
   const model = usePacedModel(
     props.isThrottled,
     (world, now) => {
-      const capacityOf = ({ startKey }: KeyRange) => {
+      const capacityOf = ({ startKey }: PictureRange) => {
         const usual = capacities.get(startKey) ?? null;
         if (usual === null || usual.tiles === 0) return usual;
         return {

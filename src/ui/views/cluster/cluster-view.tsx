@@ -20,7 +20,7 @@ import type { PictureTopic } from '../../../projections/pictures/cluster/topics/
 import { useScreenKind } from '../../components/use-size.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { useTopicOptions } from './use-topic-options.ts';
-import type { PictureOptions } from './picture-options.ts';
+import type { PictureOptions } from './parts/picture-options.ts';
 import { useTraffic } from './use-traffic.ts';
 import { isNarrow } from './layout/layout.ts';
 

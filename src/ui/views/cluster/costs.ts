@@ -8,7 +8,7 @@ import { costOfLosing, type RegionCost } from '../../../projections/topics/statu
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { lossOf } from '../../actions/tool-commands.ts';
 import type { Tool } from '../../state/selection/viewer-store.ts';
-import type { StoreCost } from './picture-shape.ts';
+import type { StoreCost } from './parts/picture-shape.ts';
 
 export interface Costs {
   readonly stores: Readonly<Record<NodeId, StoreCost>>;

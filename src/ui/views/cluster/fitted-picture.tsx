@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { typeScale, useSize } from '../../components/use-size.ts';
 import { ClusterPicture } from './cluster-picture.tsx';
-import type { PictureOptions } from './picture-options.ts';
+import type { PictureOptions } from './parts/picture-options.ts';
 import { useDetached } from '../../state/selection/detached.ts';
 
 export interface FittedOptions extends PictureOptions {

@@ -6,7 +6,7 @@ import { entityAt } from '../../actions/entity-element.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { select, setViewer } from '../../state/selection/viewer-store.ts';
 import { boxIn, idOf } from './layout/layout.ts';
-import type { ShapeProps } from './picture-shape.ts';
+import type { ShapeProps } from './parts/picture-shape.ts';
 import { pointIn } from './use-drag-and-drop.ts';
 import { toolsNow, withTools } from './use-tools.ts';
 

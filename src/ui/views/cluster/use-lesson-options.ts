@@ -29,7 +29,7 @@ import {
 import { useManyRegions } from '../../state/view/use-view.ts';
 import type { Arrow } from './layout/lines.ts';
 import type { Tags } from './parts/tags.tsx';
-import type { PictureOptions } from './picture-options.ts';
+import type { PictureOptions } from './parts/picture-options.ts';
 
 /** Returns no options while the workbench's tools are open beside the lesson. */
 export function useLessonOptions(): Partial<PictureOptions> {

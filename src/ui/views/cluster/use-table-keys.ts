@@ -4,7 +4,7 @@
 import { least } from 'd3';
 import { useLayoutEffect, useState, type KeyboardEvent, type RefObject } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
-import type { KeyRange } from '../../../projections/pictures/cluster/ranges.ts';
+import type { PictureRange } from '../../../projections/pictures/cluster/ranges.ts';
 import { hasModifier } from '../../navigation/keys.ts';
 import { clamp } from './layout/layout.ts';
 
@@ -27,7 +27,7 @@ const leftOf = (element: Element): number => element.getBoundingClientRect().lef
 
 export function useTableKeys(
   picture: RefObject<HTMLElement | null>,
-  ranges: readonly KeyRange[],
+  ranges: readonly PictureRange[],
 ): TableKeys {
   const [stripe, setStripe] = useState<Bytes | null>(null);
   const headOf = (startKey: Bytes | null): HTMLElement | undefined =>

@@ -25,7 +25,7 @@ import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 import { useManyRegions } from '../../state/view/use-view.ts';
 import { idOf } from './layout/layout.ts';
 import type { Tags } from './parts/tags.tsx';
-import type { PictureOptions } from './picture-options.ts';
+import type { PictureOptions } from './parts/picture-options.ts';
 import { useIsAnswerPending } from './account-totals.tsx';
 
 /** Returns the picture options for the current topic. A lesson's topic is ignored while the workbench is open beside it. */

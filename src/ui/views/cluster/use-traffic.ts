@@ -8,7 +8,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { lazyModule } from '../../components/lazy-component.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useMessageVisibility } from '../../state/cluster/message-visibility.ts';
-import type { PictureOptions } from './picture-options.ts';
+import type { PictureOptions } from './parts/picture-options.ts';
 import type * as Parts from './traffic/traffic-parts.ts';
 
 export type TrafficParts = typeof Parts;

@@ -10,8 +10,8 @@ import { showRegion, showWholeCluster } from '../../actions/table/one-region-act
 import { isEmbedScreen } from '../../navigation/opening-query.ts';
 import { useDetached } from '../../state/selection/detached.ts';
 import type { WantedColumns } from './grid/column-widths.ts';
-import type { PictureOptions } from './picture-options.ts';
-import type { Opening } from './picture-shape.ts';
+import type { PictureOptions } from './parts/picture-options.ts';
+import type { OpenColumns } from './parts/picture-shape.ts';
 import type { Attention } from './use-attention.ts';
 
 /** `focused` is the start key of a stripe that the keyboard has moved to. */
@@ -20,7 +20,7 @@ export function useWantedColumns(
   { region = null, regions = NONE }: PictureOptions,
   attention: Attention,
   focused: Bytes | null,
-): { readonly wanted: WantedColumns; readonly openColumn: Opening['openColumn'] } {
+): { readonly wanted: WantedColumns; readonly openColumn: OpenColumns['openColumn'] } {
   // A dialog or an embed has no address and no shared focus, so it remembers its open column itself.
   const isLocal = useDetached() !== null || isEmbedScreen();
   const [local, setLocal] = useState<RegionId | null>(null);

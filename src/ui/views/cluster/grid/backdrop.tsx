@@ -5,7 +5,7 @@ import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import { boxIn, idOf } from '../layout/layout.ts';
 import { styleOf } from '../parts/place.ts';
-import type { ShapeProps } from '../picture-shape.ts';
+import type { ShapeProps } from '../parts/picture-shape.ts';
 import { cardSpace } from './card-space.ts';
 import { COLUMN_HEAD, NAME_WIDTH } from './grid-layout.ts';
 

@@ -9,7 +9,7 @@ import { Icon } from '../../../components/icon.tsx';
 import { overlaps, type Box } from '../../../drawing/geometry.ts';
 import { boxIn, clamp, idOf } from '../layout/layout.ts';
 import { styleOf } from '../parts/place.ts';
-import type { ShapeProps } from '../picture-shape.ts';
+import type { ShapeProps } from '../parts/picture-shape.ts';
 import { LEAST_WIDTH } from './card-space.ts';
 import { COLUMN_HEAD } from './grid-layout.ts';
 import { lockedLabel } from './replica-note.tsx';

@@ -1,7 +1,7 @@
 // Divides the grid's width among its columns. They are equal until some are opened.
 
 import type { Bytes } from '../../../../base/bytes.ts';
-import type { KeyRange } from '../../../../projections/pictures/cluster/ranges.ts';
+import type { PictureRange } from '../../../../projections/pictures/cluster/ranges.ts';
 import { clamp } from '../layout/layout.ts';
 import { LEAST_WIDTH } from './card-space.ts';
 
@@ -35,7 +35,7 @@ export interface ColumnWidths {
 }
 
 export function columnWidths(
-  ranges: readonly KeyRange[],
+  ranges: readonly PictureRange[],
   width: number,
   { opened, relevant, requested = [] }: WantedColumns,
 ): ColumnWidths {

@@ -4,7 +4,7 @@
 import { max, sum } from 'd3';
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
-import type { KeyRange } from '../../../../projections/pictures/cluster/ranges.ts';
+import type { PictureRange } from '../../../../projections/pictures/cluster/ranges.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import {
   CAPTION,
@@ -31,7 +31,7 @@ const ROW = { lowest: 33, touchable: 44, upright: 88, highest: 136, withTopic: 1
 const TEAR = 14;
 
 export interface GridOptions {
-  readonly ranges?: readonly KeyRange[];
+  readonly ranges?: readonly PictureRange[];
   readonly wanted?: WantedColumns;
   readonly favorsKeys?: boolean | undefined;
   /** Replaces the usual strip of clients and PD. */

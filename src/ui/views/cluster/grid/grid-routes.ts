@@ -65,7 +65,8 @@ export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
     /** A straight path from the edge of one part to the edge of the same part in the other row. */
     const straight = (left: number, part: Box): Lane => {
       const half = ((isDown ? 1 : -1) * part.height) / 2;
-      const [start, end] = [at(from, left, part), at(to, left, part)];
+      const start = at(from, left, part);
+      const end = at(to, left, part);
       return [
         { ...start, y: start.y + half },
         { ...end, y: end.y - half },

@@ -13,8 +13,8 @@ import { boxIn, idOf, isNarrow } from '../layout/layout.ts';
 import { cardPropsOf } from '../parts/card-parts.tsx';
 import { styleOf } from '../parts/place.ts';
 import { StoreFrames, useSelectedNode } from '../parts/store-frames.tsx';
-import { StoreHead, useStoreLabels, type StoreLabel } from '../parts/store-head.tsx';
-import type { PictureShape, ShapeProps } from '../picture-shape.ts';
+import { StoreHead, useStoreLabels, type StoreCaption } from '../parts/store-head.tsx';
+import type { PictureShape, ShapeProps } from '../parts/picture-shape.ts';
 import { ColumnBands, MarksKey } from './backdrop.tsx';
 import { Callouts } from './callouts.tsx';
 import { capacityIn, cardSpace } from './card-space.ts';
@@ -111,7 +111,7 @@ function GridStores(props: ShapeProps): ReactNode {
 }
 
 /** A store's name and power switch, side by side or, in a narrow header, one above the other. */
-function RowHead(props: ShapeProps & { readonly label: StoreLabel }): ReactNode {
+function RowHead(props: ShapeProps & { readonly label: StoreCaption }): ReactNode {
   const { overview, layout, options, label } = props;
   const { node, remark } = label;
   const { plan } = layout;

@@ -35,7 +35,8 @@ function noteOf(card: CardModel, { note, data, size }: CardSpace): Note | null {
   const isCaption = note.kind === 'caption';
   if (notes.length + gap.length > 0) {
     const isCandidate = asksForVotes(status);
-    const [first = [], second = []] = [notes.slice(0, 1), notes.slice(0, 2)];
+    const first = notes.slice(0, 1);
+    const second = notes.slice(0, 2);
     const both = gap.map((words) => [...first, words].join(' · '));
     const wordings = [...both, ...gap, second.join(' · '), ...first, ...(isCandidate ? role : [])];
     const tone = isCandidate ? 'election' : behind + gap.length > 0 ? 'lock' : 'plain';

@@ -6,16 +6,16 @@ import { equalPlain } from '../../../../base/plain.ts';
 import { codeWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Tone } from '../../../../projections/pictures/cluster/parts.ts';
-import { borderText, type KeyRange } from '../../../../projections/pictures/cluster/ranges.ts';
+import { borderText, type PictureRange } from '../../../../projections/pictures/cluster/ranges.ts';
 import type { ReplicaStatus } from '../../../../projections/topics/raft/replica-status.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { boxIn, clamp, idOf } from '../layout/layout.ts';
 import { styleOf } from '../parts/place.ts';
-import type { ShapeProps } from '../picture-shape.ts';
+import type { ShapeProps } from '../parts/picture-shape.ts';
 
 interface Stripe {
-  readonly range: KeyRange;
+  readonly range: PictureRange;
   /** The range's place among all of the cluster's. */
   readonly index: number;
   readonly box: Box;

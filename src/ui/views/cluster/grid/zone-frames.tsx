@@ -17,14 +17,13 @@ import { isOnBench } from '../../../navigation/route.ts';
 import { tryShown, useScene } from '../../../state/lesson/scene-store.ts';
 import { useDetached } from '../../../state/selection/detached.ts';
 import { boxIn, idOf } from '../layout/layout.ts';
-import type { DrawnCluster } from '../layout/lines.ts';
+import type { ShapeProps } from '../parts/picture-shape.ts';
 import { styleOf } from '../parts/place.ts';
-import { useTools } from '../use-tools.ts';
 
 /** The padding between a frame and its contents. */
 const PADDING = 4;
 
-export function Zones({ overview, layout: { boxes } }: DrawnCluster): ReactNode {
+export function Zones({ overview, layout: { boxes }, ZoneMenu }: ShapeProps): ReactNode {
   const { groups, zoneLinks = [], hasDelaysInCaptions } = overview;
   return groups.map(({ zone, captions, stores, actors = [] }, i) => {
     const caption = boxIn(boxes, idOf.group(i));
@@ -41,11 +40,11 @@ export function Zones({ overview, layout: { boxes } }: DrawnCluster): ReactNode 
       <Fragment key={i}>
         <div className="zone-frame" style={styleOf(grown(frame, PADDING))} />
         <div className="group-caption" style={styleOf(caption)}>
-          <Label a={zone} b={zone} className="zone-name" title={captions[0]}>
+          <Label a={zone} b={zone} ZoneMenu={ZoneMenu} className="zone-name" title={captions[0]}>
             {fitting(wordings, 14, room)}
           </Label>
           {links.map((link) => (
-            <Delay key={link.from} {...link} groups={groups} room={room} />
+            <Delay key={link.from} {...link} groups={groups} room={room} ZoneMenu={ZoneMenu} />
           ))}
         </div>
       </Fragment>
@@ -53,12 +52,12 @@ export function Zones({ overview, layout: { boxes } }: DrawnCluster): ReactNode 
   });
 }
 
-interface DelayProps extends ZoneLink {
+interface DelayProps extends ZoneLink, Pick<ShapeProps, 'ZoneMenu'> {
   readonly groups: readonly StoreGroup[];
   readonly room: number;
 }
 
-function Delay({ groups, from, to, delay, isCut, room }: DelayProps): ReactNode {
+function Delay({ groups, from, to, delay, isCut, room, ZoneMenu }: DelayProps): ReactNode {
   const a = groups[from]?.zone;
   const b = groups[to]?.zone;
   const zone = a || nodeNames(groups[from]?.stores ?? []);
@@ -73,6 +72,7 @@ function Delay({ groups, from, to, delay, isCut, room }: DelayProps): ReactNode 
       a={a}
       b={b}
       isCut={isCut}
+      ZoneMenu={ZoneMenu}
       className="zone-delay"
       title={title}
       data-cut={isCut || undefined}
@@ -82,15 +82,14 @@ function Delay({ groups, from, to, delay, isCut, room }: DelayProps): ReactNode 
   );
 }
 
-interface LabelProps extends HTMLAttributes<HTMLElement> {
+interface LabelProps extends HTMLAttributes<HTMLElement>, Pick<ShapeProps, 'ZoneMenu'> {
   readonly a: string | null | undefined;
   readonly b: string | null | undefined;
   readonly isCut?: boolean;
 }
 
 /** A zone's name or a link's delay. In a lesson it is clickable only if the step or challenge allows cutting the link. */
-function Label({ a, b, isCut = false, ...attributes }: LabelProps): ReactNode {
-  const tools = useTools();
+function Label({ a, b, isCut = false, ZoneMenu, ...attributes }: LabelProps): ReactNode {
   const isDetached = useDetached() !== null;
   const hasTools = useRoute(isOnBench);
   const mayCut = useScene(({ scene }) => a !== b && scene?.challenge?.allow.includes('partition'));
@@ -99,8 +98,8 @@ function Label({ a, b, isCut = false, ...attributes }: LabelProps): ReactNode {
   const button = { ...attributes, 'aria-label': attributes.title };
   if (handle !== undefined && !hasTools)
     return <button type="button" {...button} onClick={() => toggleHandle(handle, !isCut)} />;
-  if (!a || b === undefined || !tools || isDetached || !(hasTools || mayCut))
+  if (!a || b === undefined || !ZoneMenu || isDetached || !(hasTools || mayCut))
     return <p {...attributes} />;
   const opener = <button type="button" {...button} />;
-  return <tools.ZoneMenu opener={opener} a={a} b={b} onlyCuts={!hasTools} />;
+  return <ZoneMenu opener={opener} a={a} b={b} onlyCuts={!hasTools} />;
 }

@@ -1,25 +1,16 @@
 // The menu for a zone, or for the link between two zones.
 
 import { DropdownMenu } from 'radix-ui';
-import type { ReactElement, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { distanceActions } from '../../../actions/table/zone-actions.ts';
 import { Menu, MenuItem } from '../../../components/menu.tsx';
 import { useLive } from '../../../state/cluster/live.ts';
 import { t } from '../../../../language/translate.ts';
 import { zonePair } from '../../../../projections/topics/cluster/zone-words.ts';
 import { challengeBan } from '../../../state/lesson/referee-store.ts';
+import type { ZoneMenuProps } from '../parts/picture-shape.ts';
 
-interface Ends {
-  /** A zone. If `b` is the same, the menu is for the links within it. A null `b` means the nodes without a zone. */
-  readonly a: string;
-  readonly b: string | null;
-  /** Whether to offer only cutting the link, without the actions that set its delay. */
-  readonly onlyCuts: boolean;
-}
-
-type Props = Ends & { readonly opener: ReactElement };
-
-export const ZoneMenu = ({ opener, ...ends }: Props): ReactNode => (
+export const ZoneMenu = ({ opener, ...ends }: ZoneMenuProps): ReactNode => (
   <Menu opener={opener}>
     <DropdownMenu.Label className="small-heading menu-label">
       {t('Links {zones}', { zones: zonePair(ends.a, ends.b) })}
@@ -28,7 +19,7 @@ export const ZoneMenu = ({ opener, ...ends }: Props): ReactNode => (
   </Menu>
 );
 
-function Items({ a, b, onlyCuts }: Ends): ReactNode {
+function Items({ a, b, onlyCuts }: Omit<ZoneMenuProps, 'opener'>): ReactNode {
   const live = useLive();
   return distanceActions(live.source.world, a, b)
     .filter(({ section }) => !onlyCuts || section === 'cut')

@@ -4,7 +4,7 @@
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { CardModel, DrawnRange } from '../../../../projections/pictures/cluster/cards.ts';
 import type { CardDetail } from '../../../../projections/pictures/cluster/parts.ts';
-import type { KeyRange } from '../../../../projections/pictures/cluster/ranges.ts';
+import type { PictureRange } from '../../../../projections/pictures/cluster/ranges.ts';
 import type { TopicName } from '../../../../projections/pictures/views/view-row.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Size } from '../../../components/use-size.ts';
@@ -46,7 +46,7 @@ export interface PicturePlan extends Size {
   readonly boxes: Boxes;
   readonly stores: readonly NodeId[];
   /** The ranges that are drawn, which are only some of them while the key axis is zoomed in. */
-  readonly ranges: readonly KeyRange[];
+  readonly ranges: readonly PictureRange[];
   /** The y coordinate along which messages travel between clients and stores. */
   readonly laneY: number;
   /** The width of a store's header, at the left end of its row. It is 0 in a ring, where the name is on the card. */

@@ -8,7 +8,7 @@ import { longName, series, shown } from '../../../../projections/state/format.ts
 import type { Box } from '../../../drawing/geometry.ts';
 import type { StoreCard } from '../../../drawing/store-card.tsx';
 import { boxIn, idOf, NOWHERE, tileIds } from '../layout/layout.ts';
-import type { CardStyle, ShapeProps } from '../picture-shape.ts';
+import type { CardStyle, ShapeProps } from './picture-shape.ts';
 import { ReplicaKey } from './replica-key.tsx';
 
 export interface CardProps extends CardStyle {

@@ -9,14 +9,14 @@ import { nodeName, series } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { useScene } from '../../../state/lesson/scene-store.ts';
 import { useShownStep } from '../../../state/selection/why-marks.ts';
-import type { ShapeProps } from '../picture-shape.ts';
+import type { ShapeProps } from './picture-shape.ts';
 import { RemarkWords } from './remark.tsx';
 import { useSelectedNode } from './store-frames.tsx';
 
 /** With this few ranges on three stores, the replicas can be counted at a glance. */
 const FEW_RANGES = 3;
 
-export interface StoreLabel {
+export interface StoreCaption {
   readonly node: NodeId;
   readonly remark: Remark | null;
   /** The role and notes of the store's replica, for screen readers. It is empty unless the cluster has one Region. */
@@ -35,7 +35,7 @@ function countRemark({ ranges, heads }: Overview, replicas: number): Remark | nu
 export function useStoreLabels(
   { overview, layout, costs }: ShapeProps,
   width: number,
-): StoreLabel[] {
+): StoreCaption[] {
   const whyStep = useShownStep((it) => it.step);
   const isChallenge = useScene(({ scene }) => Boolean(scene?.challenge));
   const hasOneRegion = overview.ranges.every(({ region }) => region === overview.ranges[0]?.region);
@@ -64,7 +64,7 @@ export function useStoreLabels(
   });
 }
 
-interface Props extends StoreLabel {
+interface Props extends StoreCaption {
   readonly style: CSSProperties;
   /** In the ring, the status of the card on which the name lies. */
   readonly isOn?: string;

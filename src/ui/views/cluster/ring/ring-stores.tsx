@@ -13,8 +13,7 @@ import { hasIcon } from '../parts/remark.tsx';
 import { StoreFrames } from '../parts/store-frames.tsx';
 import { StoreHead, useStoreLabels } from '../parts/store-head.tsx';
 import { Timer } from '../parts/timer.tsx';
-import type { PictureShape, ShapeProps } from '../picture-shape.ts';
-import { useExtras } from '../use-extras.ts';
+import type { PictureShape, ShapeProps } from '../parts/picture-shape.ts';
 import { footerOf, layOutRing, ringCardSpace, type RingCardSpace } from './ring-cards.ts';
 import { BORDER } from './ring-layout.ts';
 import { ringRoutes } from './ring-routes.ts';
@@ -24,13 +23,12 @@ const PADLOCK_WIDTH = 20;
 function RingStores(props: ShapeProps): ReactNode {
   const { overview, layout } = props;
   const { plan, boxes, cards, ranges } = layout;
-  const extras = useExtras();
   const space = ringCardSpace(plan);
   const labels = useStoreLabels(props, boxIn(boxes, plan.stores[0] ?? '').width - 56);
   const more = ranges[0] && moreWords(ranges[0]);
   return (
     <>
-      {overview.groupedBy === 'side' && extras && <extras.RingSides {...props} />}
+      {overview.groupedBy === 'side' && props.RingSides && <props.RingSides {...props} />}
       <StoreFrames {...props} />
       <div className="cluster-table" role="grid" aria-label={t('Replicas, by store and Region')}>
         {labels.map((label) => {

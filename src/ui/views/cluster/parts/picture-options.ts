@@ -1,15 +1,15 @@
 // The options that a screen can pass to the cluster picture. The defaults suit the workbench.
 
-import type { Bytes } from '../../../base/bytes.ts';
-import type { CardModel } from '../../../projections/pictures/cluster/cards.ts';
-import type { VisibleNodes } from '../../../projections/pictures/cluster/overview.ts';
-import type { CardDetail, ClientCard } from '../../../projections/pictures/cluster/parts.ts';
-import type { PictureTopic } from '../../../projections/pictures/cluster/topics/topic.ts';
-import type { Flight } from '../../../projections/state/messages.ts';
-import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Box } from '../../drawing/geometry.ts';
-import type { Arrow } from './layout/lines.ts';
-import type { Tags } from './parts/tags.tsx';
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
+import type { VisibleNodes } from '../../../../projections/pictures/cluster/overview.ts';
+import type { CardDetail, ClientCard } from '../../../../projections/pictures/cluster/parts.ts';
+import type { PictureTopic } from '../../../../projections/pictures/cluster/topics/topic.ts';
+import type { Flight } from '../../../../projections/state/messages.ts';
+import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import type { Arrow } from '../layout/lines.ts';
+import type { Tags } from './tags.tsx';
 
 export interface PictureOptions {
   /** The Region whose column is open. */
