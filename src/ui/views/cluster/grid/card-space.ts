@@ -24,6 +24,8 @@ export const ROW_INSET = 2;
 /** A card that is at least this tall has its role written below its disc. */
 const TALL = 74;
 const MARK_WIDTH = 13;
+/** A log cell that is at least this tall has two lines. */
+export const TWO_LINE_CELL = 32;
 
 /** The boxes are relative to the card's corner. */
 export interface CardSpace extends Size {
@@ -155,7 +157,7 @@ function inLine(plan: PicturePlan, { width, height }: Size): Inside {
   const data = dataWidth(plan, free, dataHeight);
   const logWidth = Math.max(0, free - data - (data > 0 ? 20 : 0));
   const isLogNamed = plan.detail !== 'plain' && plan.topic !== 'load' && logWidth >= 136;
-  const named = isTall ? clamp(34, height - 48, 58) : Math.min(50, height - 8);
+  const named = isTall ? clamp(34, height - 48, 58) : Math.min(50, height - 6);
   // Without a caption, a low card puts its note below the marks, as a narrow card does.
   const sharesHeight = !isLogNamed && !isTall && caption === 0 && logWidth >= 56;
   const logHeight = isLogNamed
@@ -179,7 +181,7 @@ function inLine(plan: PicturePlan, { width, height }: Size): Inside {
     head,
     disc,
     log,
-    cellWidth: isLogNamed ? (logHeight >= 34 ? 68 : 86) : MARK_WIDTH + 3,
+    cellWidth: isLogNamed ? (logHeight >= TWO_LINE_CELL ? 68 : 86) : MARK_WIDTH + 3,
     isLogNamed,
     note: caption > 0 ? beside : sharesHeight ? shared : isTall && logWidth >= 160 ? below : tag,
     data: { x: width - 7 - data, y: (height - dataHeight) / 2, width: data, height: dataHeight },
@@ -218,8 +220,12 @@ export function cardSpace(plan: PicturePlan, startKey: Bytes): CardSpace {
       ? discOnly({ width, height })
       : INSIDES[size](plan, { width, height });
   const { data } = inside;
+  // Beside a transaction's keys the others shrink, so a line of them holds as many tiles as usual.
+  const hasBystanders = plan.topic === undefined && data.width >= 240;
   const tileWidth =
-    size === 'marks' && plan.topic !== 'sizes' ? 64 : tileWidthOf(plan, data.height);
+    size === 'marks' && plan.topic !== 'sizes'
+      ? 64
+      : tileWidthOf(hasBystanders ? { ...plan, favorsKeys: false } : plan, data.height);
   const lineHeight = plan.topic === 'sizes' ? SMALL_TILE.height : plan.favorsKeys ? 68 : 45;
   return {
     ...inside,

@@ -10,6 +10,7 @@ import { STATE_WORDS } from '../../../../projections/topics/raft/entry-state-wor
 import type { Box } from '../../../drawing/geometry.ts';
 import { LogCell, LogStrip } from '../../../drawing/log-strip.tsx';
 import { namesOf, styleOf } from '../parts/place.ts';
+import { TWO_LINE_CELL } from './card-space.ts';
 
 interface Props {
   readonly card: CardModel;
@@ -20,9 +21,6 @@ interface Props {
   /** Whether there is room above the log to say what the commit line is. */
   readonly labelsCommit: boolean;
 }
-
-/** A cell that is at least this tall has two lines. */
-const TWO_LINES = 34;
 
 function linesOf(
   { state, label, term = 0, beginsTerm, isDisputed }: Cell,
@@ -66,7 +64,8 @@ export function ReplicaLog(props: Props): ReactNode {
         const { index, state, isDoomed } = cell;
         const width = cellWidth * (i === 0 ? Math.max(1, compacted) : 1);
         const isButton = isNamed && state !== 'missing' && state !== 'compacted';
-        const lines = isNamed && state !== 'missing' ? linesOf(cell, box.height >= TWO_LINES) : [];
+        const lines =
+          isNamed && state !== 'missing' ? linesOf(cell, box.height >= TWO_LINE_CELL) : [];
         return (
           <LogCell
             key={index}

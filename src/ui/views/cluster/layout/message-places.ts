@@ -11,7 +11,7 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import { centreOf, mix, overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
 import { laneLength, pointOn, progressOf } from '../../../drawing/message-path.ts';
-import { boxIn, LABEL_HEIGHT } from './layout.ts';
+import { boxIn, LABEL_HEIGHT, type PicturePlan } from './layout.ts';
 import type { DrawnCluster } from './lines.ts';
 import { labelWidth, type Routes } from './routes.ts';
 
@@ -20,6 +20,13 @@ const LABELED_MAX = 6;
 /** A routine message is drawn as a small tick, unless the user has interfered with it. */
 export const isTick = (flight: Flight): boolean =>
   isRoutine(flight) && flight.heldAt === null && flight.moved === null;
+
+/**
+ * Whether every message keeps its trail, and its words even over a card. The ring has room to avoid that, and under
+ * traffic there are too many messages.
+ */
+export const followsEachMessage = ({ shape, topic }: PicturePlan): boolean =>
+  shape === 'grid' && topic !== 'load';
 
 interface Message {
   readonly flight: Flight;
@@ -49,10 +56,11 @@ export function messageOf(
   if (isTick(flight)) return { flight, lane, tone, words: null, clear: [] };
   const message = (hasNumbers ? null : look.words) ?? messageLabel(flight.message);
   const words = flight.heldAt === null ? message : t('{message} (held back)', { message });
-  const { shape, stores } = layout.plan;
-  const isBetweenRows = shape === 'grid' && stores.includes(from) && stores.includes(to);
+  const { stores } = layout.plan;
+  const mayCover = followsEachMessage(layout.plan);
+  const isBetweenRows = mayCover && stores.includes(from) && stores.includes(to);
   const clear = isBetweenRows ? [] : routes.clearParts(lane, labelWidth(words, true));
-  if (clear.length > 0 || shape === 'ring') return { flight, lane, tone, words, clear };
+  if (clear.length > 0 || !mayCover) return { flight, lane, tone, words, clear };
   // Stop short of both ends, so that the pill does not hide what it leaves or what it reaches.
   const margin = Math.min(0.4, LABEL_HEIGHT / 2 / laneLength(lane));
   const rows = stores.map((store) => boxIn(layout.boxes, store));
@@ -60,7 +68,7 @@ export function messageOf(
   // An entry does not wait in a gap, because it has only empty cells in its way.
   const passed = isBetweenRows && index === undefined ? rows.slice(first, last + 1) : [];
   const gaps = pairs(passed, (above, below) => (above.y + above.height + below.y) / 2);
-  return { flight, lane, tone, words, clear: [margin, 1 - margin], mayCover: true, gaps };
+  return { flight, lane, tone, words, clear: [margin, 1 - margin], mayCover, gaps };
 }
 
 export function positionsAt(

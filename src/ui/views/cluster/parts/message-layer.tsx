@@ -14,7 +14,7 @@ import { useDetached } from '../../../state/selection/detached.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useMessageVisibility } from '../../../state/cluster/message-visibility.ts';
 import type { DrawnCluster, PictureLine } from '../layout/lines.ts';
-import { isTick, messageOf, positionsAt } from '../layout/message-places.ts';
+import { followsEachMessage, isTick, messageOf, positionsAt } from '../layout/message-places.ts';
 import { pathOf } from '../layout/routes.ts';
 import { Tip } from './line-layer.tsx';
 import { Pill } from './pill.tsx';
@@ -89,7 +89,10 @@ export function MessageLayer(props: Props): ReactNode {
         parts.marks.get(id)?.toggleAttribute('data-worded', hasWords);
         const trail = parts.trails.get(id);
         trail?.setAttribute('stroke-dasharray', `${part} 2`);
-        trail?.parentElement?.setAttribute('visibility', hasWords || isGrid ? 'visible' : 'hidden');
+        trail?.parentElement?.setAttribute(
+          'visibility',
+          hasWords || followsEachMessage(layout.plan) ? 'visible' : 'hidden',
+        );
       }
     },
   );
