@@ -15,6 +15,7 @@ import type { Size } from '../../components/use-size.ts';
 import { px } from '../../drawing/place.ts';
 import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { ClusterDrawing } from './cluster-drawing.tsx';
+import { logHolder } from './held-logs.ts';
 import type { PicturePlan } from './layout/layout.ts';
 import type { PictureOptions } from './parts/picture-options.ts';
 import type { OpenColumns, PictureShape } from './parts/picture-shape.ts';
@@ -155,6 +156,8 @@ function PlannedPicture(props: PlannedProps): ReactNode {
     inUse: overview.inUse,
     chosen: attention.keys,
   };
+  const holdsLogs = props.isBusy && traffic !== null;
+  const holdLogs = useMemo(() => (holdsLogs ? logHolder() : null), [holdsLogs]);
   const model = usePacedModel(
     props.isThrottled,
     (world, now) => {
@@ -167,9 +170,17 @@ function PlannedPicture(props: PlannedProps): ReactNode {
         };
       };
       const cards = cardsOn(topic, world, now, cardsOf(world, now, { ...cardOptions, capacityOf }));
-      return favorsLeaders ? withEmphasis(cards) : cards;
+      return favorsLeaders ? withEmphasis(cards) : (holdLogs?.(cards, now) ?? cards);
     },
-    [topic, capacities, mostTiles, leastTiles, favorsLeaders, ...Object.values(cardOptions)],
+    [
+      topic,
+      capacities,
+      mostTiles,
+      leastTiles,
+      favorsLeaders,
+      holdLogs,
+      ...Object.values(cardOptions),
+    ],
   );
   const layout = useMemo(() => shape.layOut(plan, model), [shape, plan, model]);
   const opening = useMemo(

@@ -68,7 +68,8 @@ export function ReplicaLog(props: Props): ReactNode {
           isNamed && state !== 'missing' ? linesOf(cell, box.height >= TWO_LINE_CELL) : [];
         return (
           <LogCell
-            key={index}
+            // Marks keep their elements as the log moves on, because replacing them restyles the whole card.
+            key={isNamed ? index : `place ${i}`}
             style={{ width }}
             title={cellWords(cell)}
             state={isDoomed ? 'undone' : state}
