@@ -10,6 +10,7 @@ import {
   entityToolbar,
 } from './support/bench.ts';
 import { openBench, SLOW_WRITE, splits } from './support/bench-runs.ts';
+import { truncatedTexts } from './support/screen-page.ts';
 import { faultsAtEverySize, SIZES } from './support/sweep.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { settled } from './support/settled.ts';
@@ -139,8 +140,8 @@ test('on a narrow phone, the card of a store that is down has no clipped words',
   await page.setViewportSize({ width: 360, height: 640 });
   await openBench(page, 3, ['put ann 100', 'wait 1s', 'kill s1', 'wait 3s']);
   await settled(page);
-  const words = page.locator('.replica-card[data-mark=down] .replica-head > .ellipsis');
-  expect(await words.evaluate((span) => span.scrollWidth - span.clientWidth)).toBe(0);
+  await expect(page.locator('.replica-card[data-mark=down]')).toContainText('down');
+  expect(await truncatedTexts(page)).toEqual([]);
 });
 
 test('on a short phone screen, a notice with buttons keeps its line and cuts through no store', async ({
@@ -156,16 +157,17 @@ test('on a short phone screen, a notice with buttons keeps its line and cuts thr
     await expect(card).toBeInViewport({ ratio: 0.99 });
 });
 
-test('the idle workbench has seven actions, at most 36 other controls, and a picture that fills half the screen @ci', async ({
+test('the idle workbench has seven actions, three switches, at most 36 other controls, and a picture that fills half the screen @ci', async ({
   page,
 }) => {
   await openBench(page, 3, SLOW_WRITE);
   await expect(page.getByRole('button', { name: 'Why so slow?' })).toBeVisible();
   await expect(sidePanel(page).getByRole('button', { name: /^Bring S/ })).toBeVisible();
-  // Exclude key tiles. They are clickable, but they represent data rather than controls.
+  await expect(page.getByRole('switch')).toHaveCount(3);
+  // Exclude key tiles and log entries. They are clickable, but they represent data rather than controls.
   const controls = page
     .locator(
-      'button:not(.key-tile, .story-moment, .bench-actions *), a[href], input, select, summary, [tabindex="0"]',
+      'button:not(.key-tile, .log-entry, [role=switch], .story-moment, .bench-actions *), a[href], input, select, summary, [tabindex="0"]',
     )
     .filter({
       visible: true,

@@ -41,7 +41,7 @@ test('Speed up runs until the win, even when paused, and then restores the norma
 test('a paused leader’s card still shows it as the leader', async ({ page }) => {
   await attempt(page, 'two-leaders', ['pause s1', 'campaign s2', 'speed max']);
   await expect(page.getByRole('heading', { name: 'Two stores led at once.' })).toBeVisible();
-  await expect(page.locator('.replica-card[data-mark=leader]')).toHaveText([/^leader/, /^leader/]);
+  await expect(page.locator('.replica-card[data-mark=leader]')).toContainText(['leader', 'leader']);
   await expect(page.locator('.store-head[data-node=s1]')).toContainText('paused');
   expect(await axeFindings(page)).toEqual([]);
 });

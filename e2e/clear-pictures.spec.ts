@@ -38,7 +38,7 @@ test('a phone shows every store of a partition, and every Region of the map', as
   await page.setViewportSize({ width: 390, height: 760 });
   for (const step of [5, 6]) {
     await open(page, 'partition', step);
-    await expectInside(page, '.replica-card, .store-group', '.cluster-scroll');
+    await expectInside(page, '.replica-card, .group-caption', '.cluster-scroll');
     await open(page, 'client-map', step + 1);
     await expectInside(page, '.routes-region', ':has(> .keys-sheet)');
   }
@@ -46,9 +46,9 @@ test('a phone shows every store of a partition, and every Region of the map', as
 
 test('buttons, names and notes do not overlap the picture’s lines', async ({ page }) => {
   await open(page, 'partition', 2);
-  await expectApart(page, '.step-target button', '.cluster-tear');
+  await expectApart(page, '.step-target button', '.grid-tear');
   await open(page, 'majorities-closing', 2);
-  await expectApart(page, '.step-target button', '.cluster-tear, .wire');
+  await expectApart(page, '.step-target button', '.grid-tear, .wire');
   await open(page, 'regions-closing', 3);
   await expectInside(page, '.design-picture .region-name', '.design-picture .store-frame');
   await open(page, 'txn-timestamps', 7);

@@ -64,7 +64,7 @@ test('each control on the traffic card issues one command, on a desktop and on a
   expect(await page.evaluate(layoutFaults, undefined)).toEqual([]);
 });
 
-test('rows stay in place when messages reappear, and respond to the usual gestures', async ({
+test('cards stay in place when messages reappear, and respond to the usual gestures', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 700 });
@@ -78,7 +78,7 @@ test('rows stay in place when messages reappear, and respond to the usual gestur
   await expect(messages.first()).toBeAttached();
   const place = must(await cell('s1').boundingBox(), 'a card');
   await run(page, 'speed 1s', 'run');
-  await expect(page.locator('.flight-mark, .replica-timer, .key-tile')).toHaveCount(0);
+  await expect(page.locator('.flight-mark, .rim, .key-tile')).toHaveCount(0);
   expect(await cell('s1').boundingBox()).toEqual(place);
   expect(await axeFindings(page, page.locator('.stage'))).toEqual([]);
   await run(page, 'stop');

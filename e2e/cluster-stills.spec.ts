@@ -10,15 +10,27 @@ import {
   txnFixture,
   deadStoreFixture,
 } from '../src/testing/fixtures/cluster-fixtures.ts';
+import { hasChineseFont } from '../src/scripts/system-tools.mjs';
 import type { HandJournal } from '../src/testing/fixtures/hand-journal.ts';
-import { axeFindings, fitsEverySize, showStaticPage } from './support/screen-page.ts';
-import { fromMore, fromPanels, menuEntry, sidePanel, entityToolbar } from './support/bench.ts';
+import {
+  axeFindings,
+  fitsEverySize,
+  showStaticPage,
+  truncatedTexts,
+} from './support/screen-page.ts';
+import { fromPanels, menuEntry, rangeButton, sidePanel, entityToolbar } from './support/bench.ts';
 import { press } from './support/gestures.ts';
 import { settled } from './support/settled.ts';
+import { shoot } from './support/shots.ts';
+import { faultsNow, SIZES } from './support/sweep.ts';
 
-async function show(page: Page, fixture: HandJournal | Promise<HandJournal>): Promise<void> {
+async function show(
+  page: Page,
+  fixture: HandJournal | Promise<HandJournal>,
+  language?: string,
+): Promise<void> {
   const { records, at } = await fixture;
-  await showStaticPage(page, { records, at });
+  await showStaticPage(page, { records, at, language });
   await page.locator('[data-cell]').first().waitFor({ state: 'attached' });
 }
 
@@ -57,27 +69,23 @@ test('every replica has an accessible name, and the arrow keys move between repl
   await show(page, deadStoreFixture());
   const grid = page.getByRole('grid', { name: /^Replicas/ });
   const replica = (name: RegExp) => grid.getByRole('gridcell', { name });
-  await expect(grid).toHaveAttribute('aria-rowcount', '9');
+  await expect(grid.getByRole('rowheader')).toHaveCount(5);
+  await expect(grid.getByRole('columnheader', { name: /Region/ })).toHaveCount(8);
+  await expect(replica(/^Store \d, Region \d+, \w/)).toHaveCount(24);
   await expect(replica(/^Store 1, Region 1013, candidate/)).toHaveAccessibleName(
     /needs 1 more vote/,
   );
-  // A collapsed row expands when it gets the focus.
   await grid.getByRole('button', { name: /^S1,/ }).focus();
-  for (let row = 2; row <= 9; row++) {
-    await page.keyboard.press('ArrowDown');
-    await expect(
-      grid
-        .locator(`[aria-rowindex="${row}"]:focus-within`)
-        .getByRole('gridcell', { name: /^Store \d, Region \d+, \w/ }),
-    ).toHaveCount(3);
+  await page.keyboard.press('ArrowRight');
+  await expect(grid.getByRole('switch', { name: 'Power of S1' })).toBeFocused();
+  // A row's stops are its replicas, each followed by its keys.
+  const stops = grid.getByRole('row').nth(1).locator('.replica-card, .replica-card button');
+  for (const stop of await stops.all()) {
+    await page.keyboard.press('ArrowRight');
+    await expect(stop).toBeFocused();
   }
-  for (const key of ['ArrowUp', 'ArrowUp', 'Home', 'ArrowRight', 'ArrowRight'])
-    await page.keyboard.press(key);
-  await expect(replica(/^Store 1, Region 1021, leader/)).toBeFocused();
-  const keys = await replica(/^Store 1, Region 1021/)
-    .getByRole('button')
-    .count();
-  for (let i = 0; i <= keys; i++) await page.keyboard.press('ArrowRight');
+  await replica(/^Store 1, Region 1021, leader/).focus();
+  await page.keyboard.press('ArrowDown');
   await expect(replica(/^Store 2, Region 1021, follower/)).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(entityToolbar(page)).toHaveAccessibleName(/S2/);
@@ -87,15 +95,14 @@ test('every replica has an accessible name, and the arrow keys move between repl
 
 test('a Region can be inspected, opened and closed again @ci', async ({ page }) => {
   await show(page, deadStoreFixture());
-  await page.getByRole('main').getByRole('button', { name: /^S1,/ }).focus();
-  for (let row = 0; row < 3; row++) await page.keyboard.press('ArrowDown');
-  const name = page.getByRole('button', { name: 'Region 1009', exact: true });
-  await name.click();
+  const range = rangeButton(page, 'd until h');
+  await range.click();
+  await expect(range).toHaveAttribute('aria-expanded', 'true');
+  await page.getByRole('button', { name: 'Region 1009', exact: true }).click();
   await expect(sidePanel(page)).toContainText(/start_keyd\s*end_keyh/);
   await expect(sidePanel(page)).toContainText('S2leader7');
-  await fromMore(name, 'Show its replicas');
-  await expect(page.locator('.picture-title')).toHaveText('Cluster›Region 1009');
-  await page.keyboard.press('Alt+2');
+  await range.click();
+  await expect(range).toHaveAttribute('aria-expanded', 'false');
   await expect(page.locator('.picture-title')).toHaveText('8 Regions');
   await page.keyboard.press(']');
   await page.getByRole('button', { name: 'R1013 in focus' }).click();
@@ -116,7 +123,7 @@ test('a network partition fits every size, and shows which side can write', asyn
   await show(page, partitionFixture());
   await fitsEverySize(page, 'partition');
   await resizeToDesktop(page);
-  await expect(page.locator('.store-group')).toHaveText([
+  await expect(page.locator('.group-caption')).toHaveText([
     /a majority in 2 of 8 Regions/,
     /a majority in 6 of 8 Regions/,
   ]);
@@ -182,3 +189,35 @@ test('two transactions that wait for each other are shown as a cycle', async ({ 
   await expect(page.getByRole('heading', { name: /deadlock, so B has to give way/ })).toBeVisible();
   await fitsEverySize(page, 'deadlock');
 });
+
+const CROWDED = {
+  'a dead store': deadStoreFixture,
+  'a partition': partitionFixture,
+  'the middle of a split': splitFixture,
+  'three transactions': txnFixture,
+  'a deadlock': deadlockFixture,
+  '300 Regions': bigFixture,
+};
+const [WIDE, LAPTOP, , , , PHONE] = SIZES;
+
+for (const [name, fixture] of Object.entries(CROWDED))
+  test(`no text overlaps or is cut, in either theme and language: ${name}`, async ({ page }) => {
+    expect(hasChineseFont(), 'This test needs a Chinese font.').toBe(true);
+    const found: string[] = [];
+    for (const language of ['en', 'zh']) {
+      await show(page, fixture(), language);
+      await expect(page.locator('html')).toHaveAttribute('lang', RegExp(`^${language}`));
+      for (const size of [WIDE, LAPTOP, PHONE]) {
+        await page.setViewportSize(size);
+        for (const theme of ['light', 'dark']) {
+          await page.evaluate((it) => (document.documentElement.dataset['theme'] = it), theme);
+          const place = `${language} ${size.width} ${theme}`;
+          const faults = (await faultsNow(page)).map(({ what }) => what);
+          for (const fault of [...faults, ...(await truncatedTexts(page))])
+            found.push(`${place}: ${fault}`);
+          await shoot(page, `${name} ${place}`);
+        }
+      }
+    }
+    expect(found).toEqual([]);
+  });

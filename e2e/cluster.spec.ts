@@ -32,7 +32,7 @@ test('splitting, transferring, locking and moving a replica work by pointer and 
   ]);
   const tile = (key: string) => page.locator(`[data-cell^="s1 "] [data-key=${key}]`);
   const picture = page.locator('.cluster-picture');
-  await expect(picture).toHaveAttribute('data-shape', 'ring');
+  await expect(picture).toHaveAttribute('data-shape', 'grid');
   // With only one Region, store headers omit the leader count, which would just repeat each card's role.
   await page.keyboard.press('k');
   await expect(noticeBar(page)).toContainText('Kill: choose');
@@ -42,16 +42,16 @@ test('splitting, transferring, locking and moving a replica work by pointer and 
   await tile('zoe').click();
   const split = entityToolbar(page).getByRole('button', { name: 'Split here' });
   await split.hover();
-  await expect(page.locator('.tile-split')).toHaveCount(3);
+  await expect(page.locator('.replica-cut')).toHaveCount(3);
   let before = (await commands(page)).length;
   await split.click();
   expect(await linesSince(page, before)).toEqual([expect.stringContaining('zoe')]);
   await page.keyboard.press('Escape');
   await runAll(page, ['join s4', 'wait 4s']);
-  await expect(page.locator('.row-keys')).toHaveText(['before zoe', 'from zoe on']);
+  await expect(page.locator('.column-keys')).toHaveText(['before zoe', 'from zoe on']);
 
   // Escape cancels a drag.
-  const head = page.locator('[data-cell="s2 1"] .replica-head');
+  const head = page.locator('[data-cell="s2 1"] .role-disc');
   const drop = picture.getByRole('status');
   before = (await commands(page)).length;
   await drag(head, nodeOf(page, 's4'));
@@ -75,8 +75,7 @@ test('splitting, transferring, locking and moving a replica work by pointer and 
   await expect(page.getByRole('button', { name: /^zoe, \d+, locked by L$/ })).toHaveCount(3);
 
   await nodeOf(page, 's1').focus();
-  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowRight', 'Enter'])
-    await page.keyboard.press(key);
+  for (const key of ['End', 'Enter']) await page.keyboard.press(key);
   await expect(entityToolbar(page)).toHaveAccessibleName(/zoe/);
   expect(await axeFindings(page, picture)).toEqual([]);
 });
@@ -117,7 +116,7 @@ test('a click reaches the pressed element, even if the picture moves before the 
   await expect(tile('zoe')).toHaveAccessibleName('zoe, 100');
   await settled(page);
   // The click must survive a split, which recreates the key's element in another card.
-  await pressDuring(tile('zoe'), 'split kim --txn', page.locator('.row-keys').nth(1));
+  await pressDuring(tile('zoe'), 'split kim --txn', page.locator('.column-keys').nth(1));
   await expect(entityToolbar(page)).toHaveAccessibleName(/zoe/);
   await page.keyboard.press('Escape');
   await pressDuring(tile('ann'), 'join s4', nodeOf(page, 's4'));
@@ -152,12 +151,9 @@ test('heartbeats move without changing any other part of the picture', async ({ 
   });
   expect(await changes.evaluate((parents) => [...parents])).toEqual([]);
 
-  // Once heartbeats stop, the old leader's card shows an election timer instead of its lease.
+  // Once heartbeats stop, the old leader's rim shows an election timer.
   await runAll(page, ['stop', 'isolate s3', 'wait 3s']);
-  await expect(page.locator('[data-cell="s3 1"] .replica-timer')).toHaveAttribute(
-    'data-mark',
-    'timer',
-  );
+  await expect(page.locator('[data-cell="s3 1"] .rim')).toHaveAttribute('data-mark', 'timer');
 });
 
 test('nine stores, four clients, zones, a partition and odd keys stay readable', async ({

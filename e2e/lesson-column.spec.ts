@@ -122,7 +122,7 @@ test('a short phone shows a right answer’s whole explanation, and most of ever
 test('in Chinese, a short phone shows how many stores each side has', async ({ page }) => {
   await page.setViewportSize(SHORT_PHONE);
   await openLoom(page, '?host=one&storage=memory&lang=zh&scene=partition&step=2');
-  const caption = page.locator('.store-group').first();
+  const caption = page.locator('.group-caption span').first();
   await expect(caption).toContainText('2');
   expect(await caption.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
 });

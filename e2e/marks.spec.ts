@@ -15,7 +15,7 @@ test('hovering over a chip highlights its target in the picture, and vice versa 
   await expect(ring).toHaveCSS('box-shadow', /7px/);
   await page.locator('.lesson-head').hover();
   await expect(ring).toHaveCSS('box-shadow', 'none');
-  await card.locator('.replica-head').hover();
+  await card.locator('.role-disc').hover();
   await expect(chip).toHaveAttribute('data-lit');
   // Hovering over a log entry inside a card highlights the entry, because the innermost element wins.
   await card.locator('.log-entry').nth(1).hover();

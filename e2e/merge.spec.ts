@@ -29,11 +29,11 @@ test('a click merges a Region, and its cards join store by store @ci', async ({ 
   expect((await linesSince(page, before))[0]).toContain('r1005 r1009');
   await until(page, "count('raftstore/merge-prepared') == 3");
   await until(page, "count('raftstore/region-merged') == 1");
-  await expect(page.locator('.replica-card[aria-rowspan="2"]')).toHaveCount(1);
+  await expect(page.locator('.replica-card[aria-colspan="2"]')).toHaveCount(1);
   await expect(page.getByRole('gridcell', { name: /Region 1005, .*frozen/ })).toHaveCount(2);
   await shoot(page, 'merge-panel');
   await until(page, "count('raftstore/region-merged') == 3");
-  await expect(page.getByRole('rowheader')).toHaveCount(2);
+  await expect(page.getByRole('columnheader', { name: /Region/ })).toHaveCount(2);
   await expect(page.getByText('Region 1005 merged into Region 1009.').first()).toBeAttached();
 });
 
@@ -130,10 +130,7 @@ test(`${MANY} Regions are emptied and merge down to a few under load, across a r
   for (const store of ['s1', 's2', 's3'])
     expect(Object.keys(world.replicas[store] ?? {})).toEqual(ids);
   expect(Object.keys(world.pd.regions)).toEqual(ids);
-  await expect(page.getByRole('grid', { name: /^Replicas/ })).toHaveAttribute(
-    'aria-rowcount',
-    `${ids.length + 1}`,
-  );
+  await expect(page.getByRole('columnheader', { name: /Region/ })).toHaveCount(ids.length);
   for (const key of kept)
     expect(await page.evaluate((each) => window.lab.client.raw.get(each), key)).toEqual({
       ok: true,

@@ -1,6 +1,6 @@
 // Tests URLs, Back, Forward and reloading across the screens.
 
-import { clusterCrumb, showView, noticeBar } from './support/bench.ts';
+import { rangeButton, showView, noticeBar } from './support/bench.ts';
 import { BLANK, complete, openStopped, run, waitForPhase } from './support/live-page.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { itemRow, openCourse, openItem } from './support/road.ts';
@@ -117,11 +117,13 @@ test('the workbench has URLs for its views, Why, What if and the bank', async ({
   await page.keyboard.press('Alt+1');
   await expectAddress(page, `?bench=region${rest}`);
   expect(await entries()).toBe(before);
-  await clusterCrumb(page).click();
+  for (const line of ['wait 3s', 'split m', 'wait 3s']) await run(page, line);
+  const range = rangeButton(page, 'from m on');
+  await range.click();
   await expectAddress(page, `?bench=regions${rest}`);
-  await expect(page.getByRole('heading', { name: '1 Region', exact: true })).toBeVisible();
+  await expect(range).toHaveAttribute('aria-expanded', 'false');
   await page.goBack();
-  await expect(clusterCrumb(page)).toBeVisible();
+  await expect(range).toHaveAttribute('aria-expanded', 'true');
 
   await complete(page, 'put a 1');
   await page.locator('body').press('i');

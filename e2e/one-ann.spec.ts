@@ -17,7 +17,7 @@ test('a key is not duplicated by a split, the form or the palette', async ({ pag
   await fromBar(page.locator('.key-tile[data-key=bob]').first(), 'Split here');
   await expect(story(page)).toContainText(/split.* bob/);
   await run('wait 5s');
-  await expect(page.locator('.row-keys')).toHaveText(['before bob', 'from bob on']);
+  await expect(page.locator('.column-keys')).toHaveText(['before bob', 'from bob on']);
   await expect(anns).toHaveText([/100/, /100/, /100/]);
 
   await nodeOf(page, 'c1').click();

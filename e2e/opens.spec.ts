@@ -1,7 +1,7 @@
 // Tests that the page loads under any host name, and that it loads nothing from other origins.
 import { expect, freshTest as test } from './support/test.ts';
 import { openLoom } from './support/live-page.ts';
-import { clusterCrumb, fromShareMenu } from './support/bench.ts';
+import { fromShareMenu, showView } from './support/bench.ts';
 import { answers, type } from './support/gestures.ts';
 
 test.use({ serviceWorkers: 'allow' });
@@ -22,7 +22,7 @@ test('every view needs only the page’s own files, and other origins are blocke
   await openLoom(page, '?seed=7');
   await expect(page).toHaveTitle(/Loom/);
   await expect(page.locator('#root')).not.toBeEmpty();
-  await clusterCrumb(page).click();
+  await showView(page, 'Keys');
   await type(page, 'help');
   await expect(answers(page)).toContainText('kill');
   await page.keyboard.press('Escape');

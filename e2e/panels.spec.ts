@@ -121,10 +121,10 @@ test('the drawer shows the links, and is remembered for each view', async ({ pag
   await expect(edge).toBeHidden();
   await fromPanels(page, 'Links');
 
-  // The first split switches the view automatically. The panels stay open, because the user did not choose that view.
+  // The panels stay open through the first split.
   await openStopped(page, '?bench&seed=7&host=one&storage=memory');
   const title = page.locator('.picture-title');
-  await expect(title).toContainText('Region 1');
+  await expect(title).toHaveText('1 Region');
   for (const line of ['wait 3s', 'split m', 'wait 1s']) await run(page, line);
   await expect(title).toHaveText('2 Regions');
   await expect(part(page, 'Events')).toBeVisible();

@@ -26,8 +26,8 @@ Object.assign(globalThis, { __BUILD_ID__: 'test' });
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
-/** Target the card's header, because a click in its middle would select a key instead. */
-const LEADER = '.replica-card[data-mark="leader"] .replica-head';
+/** Target the card's disc, because a click in its middle would select a key instead. */
+const LEADER = '.replica-card[data-mark="leader"] .role-disc';
 
 const hashOf = (page: Page): Promise<string> => page.evaluate(() => window.lab.hash());
 

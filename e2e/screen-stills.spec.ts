@@ -1,4 +1,4 @@
-// Checks that the ring picture, drawn from a journal, is fully visible and readable at every size, without a scrollbar.
+// Checks that the picture of one Region, drawn from a journal, is fully visible and readable at every size, without a scrollbar.
 
 import { expect, test } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
@@ -12,7 +12,7 @@ test('the picture matches the journal @ci', async ({ page }) => {
   const candidate = page.getByRole('gridcell', { name: /^Store 2, Region 1, candidate/ });
   await expect(page.getByRole('gridcell', { name: /^Store 1/ })).toContainText('on disk');
   await expect(candidate).toContainText('needs 1 more vote');
-  await expect(candidate).not.toContainText('term');
+  await expect(candidate.locator('.role-disc')).toHaveText('term7');
   await expect(page.locator('.flight-mark[data-mark=doomed]')).toHaveAccessibleName(
     /vote request.*to s1/,
   );
@@ -53,5 +53,5 @@ test('the picture works with a screen reader, and fits every size', async ({ pag
     'polite',
   );
   await expect(page.locator('.store-head')).toHaveCount(3);
-  await fitsEverySize(page, 'ring');
+  await fitsEverySize(page, 'one Region');
 });

@@ -2,7 +2,15 @@
 // same read again. It also checks that a message shown in flight can still be lost.
 
 import { expect, test, type Page } from './support/test.ts';
-import { fromBar, fromClusterMenu, nodeOf, sidePanel, noticeBar, story } from './support/bench.ts';
+import {
+  fromBar,
+  fromClusterMenu,
+  nodeOf,
+  rangeButton,
+  sidePanel,
+  noticeBar,
+  story,
+} from './support/bench.ts';
 import { answers, press, type } from './support/gestures.ts';
 import { frames, openLoom, openStopped, reload } from './support/live-page.ts';
 import { scrolls, smallTexts, overlappingTexts } from './support/screen-page.ts';
@@ -227,11 +235,11 @@ test('focus, layout, context menus and the selected view behave correctly in eve
   for (const error of await playheadErrors(page)) expect(error).toBeLessThan(1);
   await run('stop');
 
-  // In the whole-cluster view, right-click a replica and then a store.
+  // Right-click a replica and then a store.
   await run('split joe');
   await run('wait 4s');
   const replica = page.getByRole('gridcell', { name: /^Store 2, Region 1,/ });
-  await replica.locator('.replica-head').click({ button: 'right' });
+  await replica.locator('.role-disc').click({ button: 'right' });
   await page.getByRole('menuitem', { name: 'More' }).click();
   await expect(page.getByRole('menu', { name: /S2|Store 2/ })).toContainText('Start an election');
   await page.keyboard.press('Escape');
@@ -239,18 +247,11 @@ test('focus, layout, context menus and the selected view behave correctly in eve
   await expect(page.getByRole('menu', { name: /S1|Store 1/ })).toBeVisible();
   await page.keyboard.press('Escape');
 
-  // The chosen view survives a reload.
-  const ring = page.locator('.cluster-picture[data-shape=ring]');
-  await page.keyboard.press('Alt+1');
-  await expect(page.locator('.picture-title')).toContainText('Region 1');
-  await page.getByRole('button', { name: 'Go to another Region' }).click();
-  await page.getByRole('menuitem', { name: /keys before joe/ }).click();
-  const leadersKey = ring
-    .getByRole('gridcell', { name: /leader/ })
-    .getByRole('button')
-    .last();
-  await expect(leadersKey).toHaveAccessibleName('bob, 1');
+  // The open column survives a reload.
+  const range = rangeButton(page, 'before joe');
+  await range.click();
+  await expect(range).toHaveAttribute('aria-expanded', 'true');
   await reload(page);
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
-  await expect(leadersKey).toHaveAccessibleName('bob, 1');
+  await expect(range).toHaveAttribute('aria-expanded', 'true');
 });

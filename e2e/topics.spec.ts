@@ -3,6 +3,7 @@
 
 import { must } from '../src/base/assert.ts';
 import { openMoment } from './support/moments.ts';
+import { truncatedTexts } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
 import { expect, test, type Page } from './support/test.ts';
 
@@ -49,10 +50,8 @@ test('a far zone is drawn farther away, and a store can be switched off and on',
 
   await page.setViewportSize({ width: 390, height: 760 });
   await settled(page);
-  const clipped = await page
-    .locator('.replica-head > .ellipsis')
-    .evaluateAll((roles) => roles.map((role) => role.scrollWidth > role.clientWidth));
-  expect(clipped).toEqual([false, false, false]);
+  await expect(page.locator('.replica-card')).toHaveCount(3);
+  expect(await truncatedTexts(page)).toEqual([]);
 });
 
 test('the highlight of a dead client has the color of its border', async ({ page }) => {

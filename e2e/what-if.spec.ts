@@ -122,7 +122,7 @@ test('a tag does not cover the caption of a partition’s side', async ({ page }
   const view = page.getByRole('dialog');
   await expect(view).toContainText('your run: ');
   await page.keyboard.press('Alt+ArrowLeft');
-  const caption = view.locator('.store-group span', { hasText: 'no majority' });
+  const caption = view.locator('.group-caption span', { hasText: 'no majority' });
   const tag = view.locator('.picture-tag[data-of=s2] span');
   await expect(caption).toBeVisible();
   await expect

@@ -212,7 +212,7 @@ test('Why attributes a scripted kill to the lesson, and offers no What if for a 
 
   await openStopped(page, `?storage=memory${REST}`);
   await run(page, 'wait 3s');
-  await page.locator('[data-mark=leader] > .replica-head').first().click();
+  await page.locator('[data-mark=leader] .role-disc').first().click();
   await page.keyboard.press('y');
   await expect(why(page)).toContainText('By chance');
   await expect(why(page).getByRole('button', { name: /^What if/ })).toBeHidden();

@@ -25,6 +25,10 @@ export const entityToolbar = (page: Page): Locator =>
 export const nodeOf = (page: Page, node: string): Locator =>
   page.locator(`main [data-node="${node}"]`).first();
 
+/** The button with a column's key range, which opens and closes the column. */
+export const rangeButton = (page: Page, keys: string): Locator =>
+  page.getByRole('button', { name: RegExp(`^${keys}: (open|close) this Region`) });
+
 const isPhone = (page: Page): boolean => (page.viewportSize()?.width ?? Infinity) < 900;
 
 /** An item of the open menu, including checkbox and radio items. */
@@ -97,7 +101,7 @@ export async function showView(page: Page, name: string): Promise<void> {
   await settled(page);
 }
 
-/** The breadcrumb that leads from a Region to the whole cluster. */
+/** The breadcrumb that leads from a trace or a store's disk back to the cluster. */
 export const clusterCrumb = (page: Page): Locator =>
   page.getByRole('main').getByRole('button', { name: 'Cluster', exact: true });
 

@@ -14,11 +14,15 @@ export interface StillPicture {
   /** The time to show, in microseconds. */
   readonly at: number;
   readonly state?: Record<string, unknown>;
+  readonly language?: string | undefined;
 }
 
 /** Sends a still picture to the page, without waiting for it to render. */
-export async function sendStaticPage(page: Page, still: StillPicture): Promise<void> {
-  await page.goto('/?still');
+export async function sendStaticPage(
+  page: Page,
+  { language, ...still }: StillPicture,
+): Promise<void> {
+  await page.goto(language ? `/?still&lang=${language}` : '/?still');
   await page.waitForFunction(() => 'loomStill' in window);
   // Pass a single string, because Playwright is slow to serialize ten thousand objects.
   await page.evaluate((picture) => {
@@ -94,6 +98,15 @@ export function overlappingTexts(page: Page): Promise<string[]> {
     return found;
   });
 }
+
+/** Lists the text in the cluster picture that CSS cuts short with an ellipsis. */
+export const truncatedTexts = (page: Page): Promise<string[]> =>
+  page.locator('.cluster-picture *').evaluateAll((all) =>
+    all
+      .filter((it) => it.scrollWidth > it.clientWidth)
+      .filter((it) => getComputedStyle(it).textOverflow === 'ellipsis')
+      .map((it) => `“${it.textContent}” is truncated`),
+  );
 
 /** Whether the page as a whole scrolls in either direction. */
 export const scrolls = (page: Page): Promise<boolean> =>
