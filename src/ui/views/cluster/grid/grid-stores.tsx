@@ -128,7 +128,7 @@ function RowHead(props: ShapeProps & { readonly label: StoreCaption }): ReactNod
   const power = isUpright
     ? { x: row.x + 1, y: row.y + row.height / 2 }
     : {
-        x: row.x + (narrow ? 44 : 68 - side / 2),
+        x: row.x + (narrow ? 44 : 72 - side / 2),
         y: (narrow ? row.y + row.height / 2 : lineY) - side / 2,
       };
   const box = {
