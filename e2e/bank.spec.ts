@@ -150,7 +150,7 @@ test('accounts in the same Region are visible at every window size', async ({ pa
     sessionStorage.setItem('loom.pins.still', JSON.stringify({ keys: ['ann', 'bob'] })),
   );
   await showStaticPage(page, { records, at: 4_400_000 });
-  await expect(page.locator('.replica-card[data-mark=leader] .log-strip')).toContainText('lock');
+  await expect(page.locator('[data-mark=leader] .log-entry').last()).toHaveAttribute('title', /lock/);
   for (const [width, height] of [
     [1440, 900],
     [1280, 720],
@@ -160,7 +160,7 @@ test('accounts in the same Region are visible at every window size', async ({ pa
     await expect(account(page, 'ann')).toBeVisible();
     expect(await scrolls(page), `${width}`).toBe(false);
     await expect.poll(() => smallTexts(page), `${width}`).toEqual([]);
-    await shoot(page, `bank-ring-${width}`);
+    await shoot(page, `bank-one-region-${width}`);
   }
   expect(await axeFindings(page)).toEqual([]);
 });

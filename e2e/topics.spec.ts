@@ -1,7 +1,6 @@
-// Tests the topic overlays on the cluster and Logs pictures: their highlights, the distance between zones, and a store's
+// Tests the topic overlays on the cluster and Logs pictures: their highlights, the delays between zones, and a store's
 // power switch.
 
-import { must } from '../src/base/assert.ts';
 import { openMoment } from './support/moments.ts';
 import { truncatedTexts } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
@@ -28,18 +27,12 @@ test('each highlight shows its label', async ({ page }) => {
   }
 });
 
-test('a far zone is drawn farther away, and a store can be switched off and on', async ({
+test('each zone has a frame and a delay, and a store can be switched off and on', async ({
   page,
 }) => {
   await openStep(page, 'three-zones', 7);
   await expect(page.locator('[data-link] .pill')).toHaveText(['80 ms', '20 ms']);
-  const zone = async (i: number) =>
-    must(await page.locator('.zone-frame').nth(i).boundingBox(), 'a zone');
-  const widthOf = async (i: number) => {
-    const left = await zone(i);
-    return (await zone(i + 1)).x - left.x - left.width;
-  };
-  await expect.poll(async () => (await widthOf(1)) / (await widthOf(0))).toBeGreaterThan(2);
+  await expect(page.locator('.zone-frame')).toHaveCount(3);
   await expect(page.locator('.lesson-try')).toContainText('Click a store');
   const verdict = page.locator('.picture-verdict');
   const store = page.locator('.store-head[data-node=s3]');

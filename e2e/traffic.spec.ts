@@ -160,9 +160,9 @@ test('four clicks show a cluster scaling and then failing to, and the other tool
   await expect(page.getByRole('button', { name: /^Kill the leader/ })).toBeVisible();
 });
 
-test('a phone names the Regions’ bars', async ({ page }) => {
+test('a phone names the Regions’ columns', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await openStopped(page, '?host=one&storage=memory&traffic');
   for (const line of ['wait 3s', 'try divide', 'wait 7s']) await run(page, line);
-  await expect(page.locator('.cluster-axis[data-named]')).toHaveCount(6);
+  await expect(page.locator('.column-keys').filter({ hasText: /\w/ })).toHaveCount(6);
 });
