@@ -150,7 +150,10 @@ test('accounts in the same Region are visible at every window size', async ({ pa
     sessionStorage.setItem('loom.pins.still', JSON.stringify({ keys: ['ann', 'bob'] })),
   );
   await showStaticPage(page, { records, at: 4_400_000 });
-  await expect(page.locator('[data-mark=leader] .log-entry').last()).toHaveAttribute('title', /lock/);
+  await expect(page.locator('[data-mark=leader] .log-entry').last()).toHaveAttribute(
+    'title',
+    /lock/,
+  );
   for (const [width, height] of [
     [1440, 900],
     [1280, 720],

@@ -10,6 +10,7 @@ import {
   txnFixture,
   deadStoreFixture,
 } from '../src/testing/fixtures/cluster-fixtures.ts';
+import { must } from '../src/base/assert.ts';
 import { hasChineseFont } from '../src/scripts/system-tools.mjs';
 import type { HandJournal } from '../src/testing/fixtures/hand-journal.ts';
 import {
@@ -105,16 +106,17 @@ test('a Region can be inspected, opened and closed again @ci', async ({ page }) 
   await expect(range).toHaveAttribute('aria-expanded', 'false');
   await expect(page.locator('.picture-title')).toHaveText('8 Regions');
   await page.keyboard.press(']');
-  await page.getByRole('button', { name: 'R1013 in focus' }).click();
-  await expect(page.getByRole('button', { name: /in focus$/ })).toHaveCount(0);
+  await expect(rangeButton(page, 'before b')).toHaveAttribute('aria-expanded', 'true');
 });
 
-test('with 300 Regions, those that need attention are listed and can be selected', async ({
+test('with 300 Regions, those that need attention are labeled, and a click on a stripe opens it', async ({
   page,
 }) => {
   await show(page, bigFixture());
-  await page.getByRole('button', { name: 'Region 117', exact: true }).click();
-  await expect(page.getByRole('button', { name: 'R117 in focus' })).toBeVisible();
+  const label = page.locator('.column-callout', { hasText: 'no leader' });
+  const pointer = must(await label.locator('i').boundingBox(), 'a pointer');
+  const row = must(await page.locator('.store-frame').first().boundingBox(), 'a row');
+  await page.mouse.click(pointer.x + pointer.width / 2, row.y + row.height / 2);
   await expect(page.getByRole('gridcell', { name: /Region 117,/ })).toHaveCount(3);
   expect(await page.evaluate(() => document.querySelectorAll('*').length)).toBeLessThan(1500);
 });

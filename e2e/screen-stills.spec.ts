@@ -10,7 +10,7 @@ const still = { records: ringFixture().records, at: 13_705_000 };
 test('the picture matches the journal @ci', async ({ page }) => {
   await showStaticPage(page, still);
   const candidate = page.getByRole('gridcell', { name: /^Store 2, Region 1, candidate/ });
-  await expect(page.getByRole('gridcell', { name: /^Store 1/ })).toContainText('on disk');
+  await expect(page.getByRole('gridcell', { name: /^Store 1, .*on disk/ })).toContainText('down');
   await expect(candidate).toContainText('needs 1 more vote');
   await expect(candidate.locator('.role-disc')).toHaveText('term7');
   await expect(page.locator('.flight-mark[data-mark=doomed]')).toHaveAccessibleName(

@@ -99,14 +99,19 @@ export function overlappingTexts(page: Page): Promise<string[]> {
   });
 }
 
-/** Lists the text in the cluster picture that CSS cuts short with an ellipsis. */
+/** Lists the text in the cluster picture that is cut short with an ellipsis, by CSS or by a card that lacks the room. */
 export const truncatedTexts = (page: Page): Promise<string[]> =>
-  page.locator('.cluster-picture *').evaluateAll((all) =>
-    all
-      .filter((it) => it.scrollWidth > it.clientWidth)
-      .filter((it) => getComputedStyle(it).textOverflow === 'ellipsis')
-      .map((it) => `“${it.textContent}” is truncated`),
-  );
+  page
+    .locator('.cluster-picture *')
+    .evaluateAll((all) =>
+      all
+        .filter((it) =>
+          it.matches('.replica-note > :not([data-kind=lock]), .role-word, .column-state')
+            ? it.textContent.endsWith('…')
+            : it.scrollWidth > it.clientWidth && getComputedStyle(it).textOverflow === 'ellipsis',
+        )
+        .map((it) => `“${it.textContent}” is truncated`),
+    );
 
 /** Whether the page as a whole scrolls in either direction. */
 export const scrolls = (page: Page): Promise<boolean> =>
