@@ -55,7 +55,8 @@ function noteOf(card: CardModel, { note, data, size }: CardSpace): Note | null {
       kind: 'rate',
       tone: 'plain',
     };
-  return isCaption ? { wordings: role, kind: 'role', tone: 'plain' } : null;
+  // The disc shows the role too, so its word is left out rather than cut.
+  return isCaption ? { wordings: [...role, ''], kind: 'role', tone: 'plain' } : null;
 }
 
 export function ReplicaNote(props: CardProps & { readonly space: CardSpace }): ReactNode {
