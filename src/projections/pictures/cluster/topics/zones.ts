@@ -98,7 +98,11 @@ export const ZONES: PictureTopic = {
     about: t('each time is for one message, one way'),
   }),
   verdict: zonesVerdict,
-  overview: withDelaysFromLeader,
+  overview: (world, usual) => ({
+    ...withDelaysFromLeader(world, usual),
+    // Hide finished moves, which would still be drawn during the steps about a write's delay.
+    moves: (usual.moves ?? []).filter(({ from }) => usual.stripes[from]?.some(Boolean)),
+  }),
   cards: (world, now, { ranges, cards }) => ({
     ranges,
     cards: cards.map((card) =>

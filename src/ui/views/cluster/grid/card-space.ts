@@ -108,8 +108,8 @@ function withMarks(plan: PicturePlan, { width, height }: Size): Inside {
   };
 }
 
-function tallHead({ width }: PicturePlan, height: number): Pick<Inside, 'head' | 'disc'> {
-  const head = { width: isNarrow(width) ? 68 : 82, height };
+function tallHead({ topic, width }: PicturePlan, height: number): Pick<Inside, 'head' | 'disc'> {
+  const head = { width: topic === 'locks' || isNarrow(width) ? 68 : 82, height };
   const size = Math.min(height - 30, height > 120 ? 56 : 50);
   return { head, disc: discIn(head.width, (height - size - 21) / 2, size) };
 }

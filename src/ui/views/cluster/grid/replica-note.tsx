@@ -67,7 +67,9 @@ export function ReplicaNote(props: CardProps & { readonly space: CardSpace }): R
   const wraps = place === 'caption' && height >= 34;
   const room =
     (wraps ? 1.6 * width : width) - (note?.kind === 'lock' ? 18 : place === 'tag' ? 14 : 0);
-  const { text, size } = fitted(note?.wordings ?? [], [width < 110 ? 12 : 13, 14], room);
+  // Under traffic, a rate is all that a large card has to say.
+  const largest = note?.kind === 'rate' && place === 'below' && space.height >= 96 ? 18 : 14;
+  const { text, size } = fitted(note?.wordings ?? [], [width < 110 ? 12 : 13, largest], room);
   const isServing = card.status === 'leader' || card.rates?.at(-1);
   return (
     <p

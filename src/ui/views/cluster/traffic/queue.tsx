@@ -102,7 +102,7 @@ export const Queue = memo(function Queue(props: Props): ReactNode {
             </b>
           )}
           {keyLabel !== '' && <b className="key-count">{keyLabel}</b>}
-          {!isLabeled && <small>{fitting([...props.work, ''], 11.5, box.width)}</small>}
+          {!isLabeled && <small>{fitting([...props.work, ''], 14, box.width)}</small>}
         </span>
       </TrafficWhy>
     </div>

@@ -13,16 +13,23 @@ import {
 import { FULL } from '../../../../projections/state/bottleneck.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { boundingBox, type Box } from '../../../drawing/geometry.ts';
+import { useDetached } from '../../../state/selection/detached.ts';
 import { COLUMN_HEAD, COST_NOTE, NAME_WIDTH } from '../grid/grid-layout.ts';
 import { boxIn, idOf, isNarrow } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
 import { styleOf } from '../parts/place.ts';
 import { LONG_QUEUE, Queue } from './queue.tsx';
 
+/** A row that is at least this tall has a larger bar, with the percentage below it. */
+const TALL_ROW = 88;
+const TALL_BAR = 13;
+
 export function StoreLoads({
   overview: { traffic, heads },
   layout: { plan, boxes },
 }: DrawnCluster): ReactNode {
+  // A detached picture has no power switches, which leaves room for the bars even if it is narrow.
+  const isDetached = useDetached() !== null;
   if (!traffic?.cost) return null;
   const narrow = isNarrow(plan.width);
   const names = narrow ? NAME_WIDTH.phone : NAME_WIDTH.usual;
@@ -43,16 +50,18 @@ export function StoreLoads({
         const { work = [], remark } = heads.find(({ node }) => node === store) ?? {};
         const height = Math.min(row.height - 2, 64);
         const y = row.y + (row.height - height) / 2;
+        const isTall = row.height >= TALL_ROW && !narrow;
         // A fault or a refusal takes the line below the store's name, so the bar moves to the row's edge.
-        const isLineTaken = Boolean(remark) || work[0]?.kind === 'refused' || narrow;
-        const bar = isLineTaken
-          ? { x: row.x + 8, y: row.y + row.height - 4, width: names - 16, height: 4 }
-          : {
-              x: row.x + 8,
-              y: row.y + row.height / 2 + (row.height < 48 ? 7 : 11),
-              width: names - 54,
-              height: 8,
-            };
+        const isLineTaken = Boolean(remark) || work[0]?.kind === 'refused';
+        const bar =
+          isLineTaken || (narrow && !isDetached)
+            ? { x: row.x + 8, y: row.y + row.height - 4, width: names - 16, height: 4 }
+            : {
+                x: row.x + 8,
+                y: row.y + row.height / 2 + (row.height < 48 ? 7 : 11),
+                width: names - (isTall ? 16 : 54),
+                height: isTall ? TALL_BAR : 8,
+              };
         return (
           <Fragment key={store}>
             <Queue
@@ -90,6 +99,7 @@ const Bar = memo(function Bar({ store, traffic, box }: BarProps): ReactNode {
       aria-label={storeWords(store, traffic)}
       data-mark="busy"
       data-of={store}
+      data-tall={box.height === TALL_BAR || undefined}
       data-names="mark:busy"
     >
       <i style={{ width: `${serving}%` }} />
