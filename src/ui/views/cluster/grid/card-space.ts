@@ -18,7 +18,7 @@ import { LOW_TILE, SMALL_TILE, TILE_GAP } from '../layout/tiles-layout.ts';
 export type CardSize = 'line' | 'stacked' | 'marks' | 'disc' | 'stripe';
 
 /** The least column width for each size. */
-export const LEAST_WIDTH = { disc: 29, marks: 84, wide: 240, line: 660 };
+export const LEAST_WIDTH = { disc: 29, marks: 84, keysOnly: 100, wide: 240, line: 660 };
 /** The space between a row's edge and its cards. */
 export const ROW_INSET = 2;
 /** A card that is at least this tall has its role written below its disc. */
@@ -86,7 +86,23 @@ function withOneTile({ width, height }: Size): Inside {
   };
 }
 
+function keysOnly({ width, height }: Size): Inside {
+  const size = width < 130 ? 14 : 22;
+  const head = { width: size + 4, height };
+  const body = { x: head.width + 3, width: width - head.width - 6 };
+  return {
+    head,
+    disc: discIn(head.width, (height - size) / 2, size),
+    log: NOWHERE,
+    cellWidth: MARK_WIDTH,
+    isLogNamed: false,
+    note: { ...body, kind: 'tag', y: height - 7, height: 18 },
+    data: { ...body, y: 3, height: height - 6 },
+  };
+}
+
 function withMarks(plan: PicturePlan, { width, height }: Size): Inside {
+  if (plan.isKeysOnly) return keysOnly({ width, height });
   const hasData = hasTiles(plan) && height >= 82;
   if (hasTiles(plan) && !hasData && isNarrow(plan.width) && width >= 120 && height >= 44)
     return withOneTile({ width, height });

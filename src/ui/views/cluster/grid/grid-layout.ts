@@ -17,6 +17,7 @@ import {
   type PicturePlan,
 } from '../layout/layout.ts';
 import { labelWidth } from '../layout/routes.ts';
+import { LEAST_WIDTH } from './card-space.ts';
 import { columnWidths, NO_COLUMNS, type WantedColumns } from './column-widths.ts';
 import { fitsInOneLine, planStrip, STRIP } from './strip-layout.ts';
 
@@ -27,7 +28,7 @@ export const NAME_WIDTH = { usual: 104, phone: 88, upright: 46 };
 const QUEUE_WIDTH = { usual: 96, phone: 36 };
 /** The height of the note on simulated costs, below the stores. */
 export const COST_NOTE = 20;
-const ROW = { lowest: 33, touchable: 44, upright: 88, highest: 136, withTopic: 190 };
+export const ROW = { lowest: 33, touchable: 44, upright: 88, highest: 136, withTopic: 190 };
 const TEAR = 14;
 
 export interface GridOptions {
@@ -69,7 +70,7 @@ function stripOf(overview: Overview, size: LayoutSpace, x: number, right: number
 function rowHeights(
   overview: Overview,
   free: number,
-  narrow: boolean,
+  prefersTouch: boolean,
 ): { row: number; gap: number } {
   const { heads, groups, topic } = overview;
   const count = Math.max(1, heads.length);
@@ -77,7 +78,7 @@ function rowHeights(
   const highest = topic === 'sizes' || topic === 'locks' ? ROW.withTopic : ROW.highest;
   // Wide gaps show the entries that travel between the rows, but only tall rows can afford them.
   const usualGap = clamp(4, (free / count - 60) * 0.3, 18);
-  const lowest = narrow ? ROW.touchable : ROW.lowest;
+  const lowest = prefersTouch ? ROW.touchable : ROW.lowest;
   const row = Math.floor(clamp(lowest, (free - gaps * usualGap) / count, highest));
   return { row, gap: clamp(usualGap, (free - count * row) / Math.max(1, gaps), 32) };
 }
@@ -102,9 +103,15 @@ export function planGrid(
   // The lane gives up its height to the rows once they would not fit otherwise.
   const fullLane = actors.boxes.length === 0 ? 0 : LABEL_HEIGHT + 4;
   const lane = clamp(Math.min(fullLane, 12), size.height - fixed - heads.length * 44, fullLane);
-  const { row, gap } = rowHeights(overview, size.height - fixed - lane, narrow);
+  // A lesson's text leaves a phone little height, and it matters more to see all its stores than to have tall rows.
+  const mustFit = (topic !== undefined || detail !== 'usual') && heads.length <= 5;
+  const { row, gap } = rowHeights(overview, size.height - fixed - lane, narrow && !mustFit);
   const queue = traffic?.cost ? QUEUE_WIDTH[narrow ? 'phone' : 'usual'] : 0;
-  const isUpright = narrow && row >= ROW.upright && queue === 0;
+  const isKeysOnly =
+    narrow &&
+    queue === 0 &&
+    (options.favorsKeys === true || topic === 'locks' || topic === 'sizes');
+  const isUpright = isKeysOnly || (narrow && row >= ROW.upright && queue === 0);
   const storeHead = queue + NAME_WIDTH[isUpright ? 'upright' : narrow ? 'phone' : 'usual'];
 
   const boxes = new Map<string, Box>(actors.boxes);
@@ -123,7 +130,12 @@ export function planGrid(
     });
   });
   let x = left + storeHead;
-  const { widths, open } = columnWidths(ranges, right - x, wanted);
+  const hasTilesAnyway = isKeysOnly && right - x >= ranges.length * LEAST_WIDTH.keysOnly;
+  const { widths, open } = columnWidths(
+    ranges,
+    right - x,
+    hasTilesAnyway ? { ...NO_COLUMNS, opened: wanted.opened } : wanted,
+  );
   ranges.forEach(({ startKey }, i) => {
     const width = widths[i] ?? 0;
     boxes.set(idOf.column(startKey), { x, y: top, width, height: y - top });
@@ -135,6 +147,7 @@ export function planGrid(
     detail,
     topic,
     favorsKeys: Boolean(isAboutKeys) || detail === 'plain',
+    isKeysOnly,
     width: size.width,
     height: Math.max(size.height, Math.floor(y + footer)),
     boxes,

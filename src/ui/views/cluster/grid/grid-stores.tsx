@@ -20,7 +20,7 @@ import { Callouts } from './callouts.tsx';
 import { capacityIn, cardSpace } from './card-space.ts';
 import { ColumnHead } from './column-head.tsx';
 import { layOutGrid, logSpaceOf } from './grid-cards.ts';
-import { NAME_WIDTH } from './grid-layout.ts';
+import { NAME_WIDTH, ROW } from './grid-layout.ts';
 import { gridLines } from './grid-lines.ts';
 import { gridRoutes } from './grid-routes.ts';
 import { PowerSwitch } from './power-switch.tsx';
@@ -123,7 +123,8 @@ function RowHead(props: ShapeProps & { readonly label: StoreCaption }): ReactNod
   // Under traffic, the queue's area shows the store's work, because its bar takes the line below its name.
   const shown = hasBar && remark?.kind === 'work' ? null : remark;
   const hasSecondLine = (shown !== null || hasBar) && !isUpright;
-  const side = narrow ? 44 : row.height < 48 ? 24 : 32;
+  const hasSwitch = !isUpright || row.height >= ROW.upright;
+  const side = narrow ? Math.min(44, row.height) : row.height < 48 ? 24 : 32;
   const lineY = row.y + row.height / 2 - (hasSecondLine ? 8 : 0);
   const power = isUpright
     ? { x: row.x + 1, y: row.y + row.height / 2 }
@@ -134,7 +135,7 @@ function RowHead(props: ShapeProps & { readonly label: StoreCaption }): ReactNod
   const box = {
     ...row,
     width: narrow ? 44 : width,
-    height: isUpright ? row.height / 2 : row.height,
+    height: isUpright && hasSwitch ? row.height / 2 : row.height,
   };
   // While the stores are the options of a question, a click on one answers it.
   const isOption = ['option', 'chosen'].includes(options.tags?.[node]?.look ?? '');
@@ -143,13 +144,13 @@ function RowHead(props: ShapeProps & { readonly label: StoreCaption }): ReactNod
     <div
       role="rowheader"
       className="row-head"
-      data-upright={isUpright || undefined}
+      data-upright={(isUpright && hasSwitch) || undefined}
       data-low={row.height < 48 || undefined}
       data-bar={hasBar || undefined}
       data-status={status}
     >
       <StoreHead {...label} remark={shown} style={styleOf(box)} />
-      {useDetached() === null && !isOption && (
+      {useDetached() === null && !isOption && hasSwitch && (
         <PowerSwitch
           store={node}
           status={status}

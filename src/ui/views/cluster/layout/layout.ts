@@ -43,6 +43,8 @@ export interface PicturePlan extends Size {
   readonly topic?: TopicName | undefined;
   /** Whether the keys get the room on a card, while its log shrinks to marks. */
   readonly favorsKeys: boolean;
+  /** Whether a narrow card drops its log to keep its tiles, because the picture is small and is about the keys. */
+  readonly isKeysOnly?: boolean;
   readonly boxes: Boxes;
   readonly stores: readonly NodeId[];
   /** The ranges that are drawn, which are only some of them while the key axis is zoomed in. */
