@@ -112,6 +112,11 @@ export const ColumnHead = memo(function ColumnHead(props: ColumnHeadProps): Reac
       {fill && !hidesRegion && <Meter {...props} fill={fill} />}
       {isWide && <Ruler {...props} />}
       {space.size === 'marks' && <State {...props} />}
+      {space.size === 'disc' && fill?.count === 0 && !remark && (
+        <p className="column-state" style={{ fontSize: 14 }} data-tone="plain">
+          {fitting([t('no keys'), ''], 14, space.width)}
+        </p>
+      )}
     </div>
   );
 }, equalPlain);
