@@ -16,8 +16,8 @@ test('logs are held within a second, unless a replica changes its role', async (
       detail: 'usual',
     });
   };
-  const first = await cardsAfter('wait 4s', 'load uniform 50/s', 'wait 1s');
-  const later = await cardsAfter('wait 500ms');
+  const first = await cardsAfter('wait 4s', 'put a 1', 'put a 2', 'put a 3', 'wait 1s');
+  const later = await cardsAfter('put b 2', 'wait 500ms');
   const killed = await cardsAfter('kill s1');
   const logs = ({ cards }: typeof first) => cards.map(({ log, commit }) => ({ log, commit }));
   expect(logs(later)).not.toEqual(logs(first));
