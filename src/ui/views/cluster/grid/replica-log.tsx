@@ -44,6 +44,9 @@ const cellWords = ({ index, label, term, state, isDoomed }: Cell): string =>
     ].filter(Boolean),
   );
 
+const isHeld = (cell: Cell | undefined): boolean =>
+  cell !== undefined && cell.state !== 'missing' && cell.state !== 'compacted';
+
 export function ReplicaLog(props: Props): ReactNode {
   const { card, box, cellWidth, isNamed } = props;
   const { store, log, commit } = card;
@@ -63,7 +66,7 @@ export function ReplicaLog(props: Props): ReactNode {
       {cells.map((cell, i) => {
         const { index, state, isDoomed } = cell;
         const width = cellWidth * (i === 0 ? Math.max(1, compacted) : 1);
-        const isButton = isNamed && state !== 'missing' && state !== 'compacted';
+        const isButton = isNamed && isHeld(cell);
         const lines =
           isNamed && state !== 'missing' ? linesOf(cell, box.height >= TWO_LINE_CELL) : [];
         return (
@@ -74,6 +77,7 @@ export function ReplicaLog(props: Props): ReactNode {
             title={cellWords(cell)}
             state={isDoomed ? 'undone' : state}
             data-index={index}
+            data-joins={(isNamed && isHeld(cells[i + 1])) || undefined}
             data-setup={cell.isSetup}
             data-begins={cell.beginsTerm}
             data-disputed={cell.isDisputed}
