@@ -31,7 +31,7 @@ export function RequestFlow(props: DrawnCluster & { readonly isMoving: boolean }
     return top ? { store, startKey, rate, lane: [{ x: top.x, y: y + height }, ...rest] } : [];
   });
   return (
-    <svg ref={layer} className="cluster-layer" aria-hidden="true">
+    <svg ref={layer} className="cluster-layer request-flow" aria-hidden="true">
       {flows.map(({ store, startKey, rate, lane }) => (
         <g
           key={`${store} ${startKey}`}
