@@ -63,7 +63,8 @@ function stripOf(overview: Overview, size: LayoutSpace, x: number, right: number
   const isCramped = !fitsInOneLine(overview, area.width) && free >= stores * 54;
   const narrow = isNarrow(size.width);
   const hasTwoLines = isCramped || free >= stores * (narrow ? ROW.upright : ROW.highest + 20);
-  const oneLine = narrow ? ROW.touchable : STRIP.oneLine;
+  // A card's button lies inside its border.
+  const oneLine = narrow ? ROW.touchable + 2 : STRIP.oneLine;
   return planStrip(overview, { ...area, height: hasTwoLines ? STRIP.twoLines : oneLine });
 }
 
