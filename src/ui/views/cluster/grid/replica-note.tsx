@@ -38,9 +38,9 @@ function noteOf(card: CardModel, { note, data, size }: CardSpace): Note | null {
     const first = notes.slice(0, 1);
     const second = notes.slice(0, 2);
     const both = gap.map((words) => [...first, words].join(' · '));
-    const wordings = [...both, ...gap, second.join(' · '), ...first, ...(isCandidate ? role : [])];
+    const wordings = [...both, ...gap, second.join(' · '), ...first].filter(Boolean);
     const tone = isCandidate ? 'election' : behind + gap.length > 0 ? 'lock' : 'plain';
-    return { wordings: wordings.filter(Boolean), kind: 'note', tone };
+    return { wordings: isCandidate ? [...wordings, ...role, ''] : wordings, kind: 'note', tone };
   }
   if (status === 'empty' && data.width === 0)
     return { wordings: [card.instead, ...role], kind: 'note', tone: 'replication' };

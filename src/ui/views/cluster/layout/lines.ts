@@ -1,7 +1,7 @@
 // Computes the static lines that both shapes of the cluster picture have, the network links and the arrows that a text refers
 // to, and places the labels of all lines.
 
-import { cross, greatest, least } from 'd3';
+import { cross, greatest, least, pairs, range } from 'd3';
 import { connects } from '../../../../projections/pictures/cluster/store-groups.ts';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
 import type { Tone, WaitLine } from '../../../../projections/pictures/cluster/parts.ts';
@@ -82,7 +82,7 @@ export function pictureLinesOf(
     // The grid has little free space, so a label that the text or a fault depends on may cover a card instead.
     const mayCover =
       layout.plan.shape === 'grid' && ['message', 'why', 'cut', 'link'].includes(line.mark);
-    const free = (clear.length === 0 && mayCover ? [0.5, 0.3, 0.7] : clear).filter(
+    const free = (clear.length === 0 && mayCover ? coveringParts(drawn, line) : clear).filter(
       (part) => !taken.some((box) => overlaps(box, labelBoxAt(part))),
     );
     const best = least(free, (part) => Math.abs(part - 0.5));
@@ -91,6 +91,20 @@ export function pictureLinesOf(
     return { ...line, label: labelBoxAt(best) };
   });
   return labeled.toReversed();
+}
+
+/** Where a label goes that has no free space. A link's lies between two rows if it can, clear of the stores' names and remarks. */
+function coveringParts({ overview, layout }: DrawnCluster, { lane, link }: PictureLine): number[] {
+  const { plan, boxes } = layout;
+  const gaps = pairs(link ? plan.stores : []).flatMap(([above, below]) => {
+    const { y, height } = boxIn(boxes, above);
+    const hasRemark = overview.heads.some(({ node, remark }) => node === above && remark);
+    return hasRemark ? [] : (y + height + boxIn(boxes, below).y) / 2;
+  });
+  const inGaps = range(0.02, 1, 0.02).filter((part) =>
+    gaps.some((y) => Math.abs(pointOn(lane, part).y - y) <= 3),
+  );
+  return inGaps.length > 0 ? inGaps : [0.5, 0.3, 0.7];
 }
 
 /** The ring draws every link between its stores. The grid has room for that only with a few, and else draws the faulty ones. */

@@ -11,11 +11,13 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import { centreOf, mix, overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
 import { laneLength, pointOn, progressOf } from '../../../drawing/message-path.ts';
-import { boxIn, LABEL_HEIGHT, type PicturePlan } from './layout.ts';
+import { boxIn, idOf, LABEL_HEIGHT, type PicturePlan } from './layout.ts';
 import type { DrawnCluster } from './lines.ts';
 import { labelWidth, type Routes } from './routes.ts';
 
 const LABELED_MAX = 6;
+/** In a narrower column, a pill on a card's log would cover its text too. */
+const WIDE_COLUMN = 240;
 
 /** A routine message is drawn as a small tick, unless the user has interfered with it. */
 export const isTick = (flight: Flight): boolean =>
@@ -65,8 +67,11 @@ export function messageOf(
   const margin = Math.min(0.4, LABEL_HEIGHT / 2 / laneLength(lane));
   const rows = stores.map((store) => boxIn(layout.boxes, store));
   const [first = 0, last = 0] = [from, to].map((store) => stores.indexOf(store)).toSorted();
-  // An entry does not wait in a gap, because it has only empty cells in its way.
-  const passed = isBetweenRows && index === undefined ? rows.slice(first, last + 1) : [];
+  const { startKey = '' } = layout.ranges.findLast((it) => it.region === region) ?? {};
+  // An entry in a wide column does not wait in a gap, because it has only empty cells in its way.
+  const hasFreeWay =
+    index !== undefined && boxIn(layout.boxes, idOf.column(startKey)).width >= WIDE_COLUMN;
+  const passed = isBetweenRows && !hasFreeWay ? rows.slice(first, last + 1) : [];
   const gaps = pairs(passed, (above, below) => (above.y + above.height + below.y) / 2);
   return { flight, lane, tone, words, clear: [margin, 1 - margin], mayCover, gaps };
 }
