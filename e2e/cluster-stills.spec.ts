@@ -32,7 +32,6 @@ async function show(
 ): Promise<void> {
   const { records, at } = await fixture;
   await showStaticPage(page, { records, at, language });
-  await page.locator('[data-cell]').first().waitFor({ state: 'attached' });
 }
 
 async function resizeToDesktop(page: Page): Promise<void> {
@@ -61,6 +60,8 @@ test('300 Regions fit every size, and pass axe', async ({ page }) => {
   await show(page, bigFixture());
   await fitsEverySize(page, '300 Regions');
   await resizeToDesktop(page);
+  // Every column is a stripe until one is in focus.
+  await press(page, ']');
   await expectAccessibleWithDetails(page);
 });
 

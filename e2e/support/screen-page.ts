@@ -99,10 +99,13 @@ export function overlappingTexts(page: Page): Promise<string[]> {
   });
 }
 
-/** Lists the text in the cluster picture that is cut short with an ellipsis, by CSS or by a card that lacks the room. */
+/**
+ * Lists the text in the cluster picture that is cut short with an ellipsis, by CSS or by a card that lacks the room. What
+ * a client is doing may be cut, because it quotes keys and values of any length.
+ */
 export const truncatedTexts = (page: Page): Promise<string[]> =>
   page
-    .locator('.cluster-picture *')
+    .locator('.cluster-picture :not(.actor-head)')
     .evaluateAll((all) =>
       all
         .filter((it) =>

@@ -168,9 +168,12 @@ export const measureFrames = (): Promise<Measurement[]> =>
       await page.evaluate((picture) => {
         (window as unknown as { loomStill(still: unknown): void }).loomStill(JSON.parse(picture));
       }, JSON.stringify(still));
-      const cells = page.locator('[role=gridcell]');
-      await cells.first().waitFor({ state: 'attached' });
-      if (chosen === 'a Region') await cells.first().dispatchEvent('click');
+      await page.locator('.store-head').first().waitFor();
+      if (chosen === 'a Region') {
+        // Every column is a stripe until one is in focus.
+        await page.keyboard.press(']');
+        await page.locator('[role=gridcell]').first().dispatchEvent('click');
+      }
       await browser.startTracing(page, { categories: ['devtools.timeline'] });
       await page.waitForTimeout(WATCHED_MS);
       const trace = await browser.stopTracing();
