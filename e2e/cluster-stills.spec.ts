@@ -114,7 +114,7 @@ test('with 300 Regions, those that need attention are labeled, and a click on a 
   page,
 }) => {
   await show(page, bigFixture());
-  const label = page.locator('.column-callout', { hasText: 'no leader' });
+  const label = page.locator('.column-callout', { hasText: 'electing' });
   const pointer = must(await label.locator('i').boundingBox(), 'a pointer');
   const row = must(await page.locator('.store-frame').first().boundingBox(), 'a row');
   await page.mouse.click(pointer.x + pointer.width / 2, row.y + row.height / 2);
