@@ -172,8 +172,11 @@ function inLine(plan: PicturePlan, { width, height }: Size): Inside {
   const dataHeight = isTall ? height - 18 : height - 8;
   const data = dataWidth(plan, free, dataHeight);
   const logWidth = Math.max(0, free - data - (data > 0 ? 20 : 0));
-  const isLogNamed = plan.detail !== 'plain' && plan.topic !== 'load' && logWidth >= 136;
-  const named = isTall ? clamp(34, height - 48, 58) : Math.min(50, height - 6);
+  // In a very low card, a note on the border would cover named cells.
+  const hasRoomForNote = caption > 0 || height >= 56;
+  const isLogNamed =
+    plan.detail !== 'plain' && plan.topic !== 'load' && logWidth >= 136 && hasRoomForNote;
+  const named = isTall ? clamp(34, height - 48, 58) : Math.min(50, height - (caption > 0 ? 6 : 18));
   // Without a caption, a low card puts its note below the marks, as a narrow card does.
   const sharesHeight = !isLogNamed && !isTall && caption === 0 && logWidth >= 56;
   const logHeight = isLogNamed

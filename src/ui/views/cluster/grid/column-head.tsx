@@ -199,9 +199,15 @@ function Ruler({ range, space, isPlain, isLive }: ColumnHeadProps): ReactNode {
   const committed = isPlain
     ? []
     : [t('committed up to {index}', { index: commit }), t('commit {index}', { index: commit })];
+  // The words begin after the term, which may be wider than a small disc.
+  const wordsX = Math.max(log.x, isPlain ? 0 : 54);
   const logWords =
-    isLogNamed || log.width === 0 ? '' : fitting([...committed, t('log')], 14, space.width - log.x);
-  const logEnd = log.x + (isLogNamed ? indexes.length * cellWidth : textWidth(logWords, 14, true));
+    isLogNamed || log.width === 0
+      ? ''
+      : fitting([...committed, t('log')], 14, space.width - wordsX);
+  const logEnd = isLogNamed
+    ? log.x + indexes.length * cellWidth
+    : wordsX + textWidth(logWords, 14, true);
   const namesData = size === 'line' && perLine > 0 && logEnd + 8 <= data.x;
   const moreRoom = space.width - (namesData ? data.x + 40 : logEnd) - 8;
   const hidden = more && fitting([more, `+${range.more}`, ''], 14, moreRoom);
@@ -223,7 +229,7 @@ function Ruler({ range, space, isPlain, isLive }: ColumnHeadProps): ReactNode {
           </span>
         ))}
       {logWords && (
-        <span style={{ left: log.x }} data-committed={!isPlain || undefined}>
+        <span style={{ left: wordsX }} data-committed={!isPlain || undefined}>
           {logWords}
         </span>
       )}

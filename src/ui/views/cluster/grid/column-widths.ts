@@ -18,7 +18,7 @@ export interface WantedColumns {
 export const NO_COLUMNS: WantedColumns = { opened: null, relevant: [] };
 
 /** The width at which a card has a named log above two tiles, and the width at which both fit in one line. */
-const WANTED = { relevant: 380, opened: 500 };
+const WANTED = { relevant: 450, opened: 500 };
 /** On a phone, a relevant column settles for marks and two tiles. */
 const WANTED_ON_PHONE = { relevant: 132, opened: LEAST_WIDTH.wide };
 /** Beside an open column, the others get no more than they need for marks and a line of text. */

@@ -97,7 +97,10 @@ export function positionsAt(
     );
     const isFree = (place: Box): boolean => !taken.some((other) => overlaps(other, place));
     const places = gaps.length === 0 || routes.isClear(onLane) ? [onLane, ...inGaps] : inGaps;
-    const usual = places.find(isFree) ?? onLane;
+    // A held message stays where it is, so it moves along its lane if another pill is in its place.
+    const others = flight.heldAt === null ? [] : sort(clear, (it) => Math.abs(it - part));
+    const aside = others.map((it) => routes.labelAt(pointOn(lane, it), width));
+    const usual = [...places, ...aside].find(isFree) ?? onLane;
     const isOnText = textBox !== undefined && overlaps(usual, textBox);
     const box = isOnText ? { ...usual, x: textBox.x + textBox.width } : usual;
     const hasWords =
@@ -105,7 +108,7 @@ export function positionsAt(
       laneLabels.get(lane) !== words &&
       taken.length < labels.length + LABELED_MAX &&
       (mayCover === true || routes.isClear(box)) &&
-      (gaps.length === 0 || places.includes(usual)) &&
+      (gaps.length === 0 || usual !== onLane || places.includes(onLane)) &&
       isFree(box);
     if (hasWords) {
       taken.push(box);

@@ -79,13 +79,13 @@ function UsualFace({ tile, box }: Props): ReactNode {
   // If there is no room for the status line, show the lock's expiry in preference to its role.
   const expiry = tile.lock && news === undefined ? tile.news.slice(1) : [];
   // A long tag must stay clear of the padlock.
-  const tagWidth = !tile.lock || box.width < 130 ? widthBesideName : widthBesideName - 26;
+  const tagWidth = widthBesideName - (!tile.lock ? 0 : box.width < 130 ? 14 : 26);
   const tagSize = box.width < 130 ? 12 : 14;
   const tag = [...expiry, ...tags, ...(news ? [] : progressWords(tile))].find(
     (words) => !isLow && textWidth(words, tagSize, true) <= tagWidth,
   );
   const { before, main, after: pending } = valuesOf(tile);
-  const valueWidth = isLow ? widthBesideName : inner;
+  const valueWidth = isLow ? widthBesideName - (tile.lock ? 8 : 0) : inner;
   // To avoid truncation on a narrow tile, show a dash for a missing value and omit the arrow before the pending one.
   const fits = (text: string): boolean => textWidth(text, 12, true) <= valueWidth;
   const mainText = tile.state === 'absent' && !fits(main) ? '–' : main;
