@@ -41,33 +41,45 @@ export function ColumnBands({ layout: { plan, boxes }, remarks, opening }: Shape
   });
 }
 
+const KEY_LINE = 16;
+const TITLE_BOTTOM = 66;
+
 /** Names the marks that have no room for words, in the corner above the stores' names. */
 export function MarksKey({
   overview,
-  layout: { plan, boxes, ranges },
+  layout: { plan, boxes, ranges, cards },
   options,
 }: ShapeProps): ReactNode {
   const { y } = boxIn(boxes, idOf.column(plan.ranges[0]?.startKey ?? ''));
-  const isTaken = options.hasCorner && y < 60;
-  if (plan.storeHead < NAME_WIDTH.usual || isTaken || plan.detail === 'plain') return null;
+  if (plan.storeHead < NAME_WIDTH.usual || plan.detail === 'plain') return null;
+  // The picture's title may reach down into the corner, and under traffic the last line labels the bars and queues.
+  const top = options.hasCorner && !overview.traffic ? Math.max(y, TITLE_BOTTOM) : y;
+  const room = Math.floor((y + COLUMN_HEAD - top) / KEY_LINE) - (overview.traffic?.cost ? 1 : 0);
   const spaces = ranges.map(({ startKey }) => cardSpace(plan, startKey));
   const hasSigns = spaces.some(({ size }) => size === 'disc' || size === 'marks');
   const { x } = boxIn(boxes, plan.stores[0] ?? '');
   const item = (mark: string, ...wordings: string[]): ReactNode => (
-    <span>
+    <span key={mark}>
       <i data-key-to={mark} />
       {fitting([...wordings, ''], 11.5, NAME_WIDTH.usual - 16)}
     </span>
   );
+  const hasBadges = cards.some(
+    ({ behind, startKey }) => behind > 0 && cardSpace(plan, startKey).size === 'disc',
+  );
+  const items = [
+    hasSigns && item('leader', t('leader')),
+    hasBadges && item('behind', t('entries behind')),
+    !overview.traffic && item('timer', t('election timer')),
+    spaces.some(({ log }) => log.width > 0) && item('commit', t('committed')),
+  ];
   return (
     <p
       className="marks-key"
       style={styleOf({ x, y, width: plan.storeHead - 4, height: COLUMN_HEAD })}
       aria-hidden="true"
     >
-      {hasSigns && item('leader', t('leader'))}
-      {!overview.traffic && item('timer', t('election timer'))}
-      {spaces.some(({ log }) => log.width > 0) && item('commit', t('committed'))}
+      {items.filter(Boolean).slice(0, room)}
     </p>
   );
 }

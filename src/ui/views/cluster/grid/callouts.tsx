@@ -1,8 +1,10 @@
 // Labels the narrowest columns, which have no room for a state of their own. The most urgent labels are placed first.
 
 import type { ReactNode } from 'react';
+import type { Bytes } from '../../../../base/bytes.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
+import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
 import type { Tone } from '../../../../projections/pictures/cluster/parts.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import { Icon } from '../../../components/icon.tsx';
@@ -24,6 +26,12 @@ interface Callout {
 
 const HEIGHT = 18;
 
+/** The keys that are locked on a column's running replicas. */
+export function lockedIn(cards: readonly CardModel[], startKey: Bytes): Bytes[] {
+  const running = cards.filter((it) => it.startKey === startKey && it.status !== 'down');
+  return [...new Set(running.flatMap(({ lockedKeys }) => lockedKeys))];
+}
+
 function calloutsOf({ layout, remarks }: ShapeProps, fullest: RegionId | null): Callout[] {
   const { plan, boxes, cards } = layout;
   return plan.ranges.flatMap(({ region, startKey }) => {
@@ -36,10 +44,16 @@ function calloutsOf({ layout, remarks }: ShapeProps, fullest: RegionId | null): 
       const rank = { fault: 0, election: 0, replication: 2, lock: 4, commit: 4 }[remark.tone];
       found.push({ column, words: remark.words, tone: remark.tone, rank });
     }
-    const running = cards.filter((it) => it.startKey === startKey && it.status !== 'down');
-    const locked = [...new Set(running.flatMap(({ lockedKeys }) => lockedKeys))];
-    if (locked.length > 0)
-      found.push({ column, words: lockedLabel(locked), tone: 'lock', isLock: true, rank: 1 });
+    const locked = lockedIn(cards, startKey);
+    if (locked.length > 0) {
+      // A column has room for one label, so its locks join its state.
+      const [state] = found.splice(0);
+      const words = [lockedLabel(locked), ...(state ? [state.words] : [])].join(' · ');
+      found.push(
+        { column, words, tone: 'lock', isLock: true, rank: state ? 0 : 1 },
+        ...(state ? [state] : []),
+      );
+    }
     if (region === fullest)
       found.push({ column, words: t('fullest'), tone: 'replication', rank: 3 });
     return found;

@@ -2,6 +2,7 @@
 // names its Region, and numbers the entries of its logs.
 
 import { memo, type ReactNode } from 'react';
+import type { Bytes } from '../../../../base/bytes.ts';
 import { equalPlain } from '../../../../base/plain.ts';
 import { fitted, fitting, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
@@ -10,7 +11,7 @@ import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
 import { borderText, rangeNames } from '../../../../projections/pictures/cluster/ranges.ts';
 import { series } from '../../../../projections/state/format.ts';
 import type { RegionFill } from '../../../../projections/topics/cluster/region-fill.ts';
-import { moreWords } from '../parts/card-parts.tsx';
+import { lockedWords, moreWords } from '../parts/card-parts.tsx';
 import { styleOf } from '../parts/place.ts';
 import type { CardSpace } from './card-space.ts';
 import { COLUMN_HEAD } from './grid-layout.ts';
@@ -21,6 +22,8 @@ export interface ColumnHeadProps {
   readonly y: number;
   readonly remark: Remark | undefined;
   readonly isFullest: boolean;
+  /** The keys that are locked on a running replica, but have no tile. */
+  readonly hiddenLocks: readonly Bytes[];
   /** Whether the column is wider than the rest, or null if it can be neither opened nor closed. */
   readonly isOpen: boolean | null;
   readonly isSelected: boolean;
@@ -122,7 +125,8 @@ export const ColumnHead = memo(function ColumnHead(props: ColumnHeadProps): Reac
 }, equalPlain);
 
 /** Chooses the words beside a wide column's name, as far as they fit. Its state comes first. */
-function detailsOf({ range, remark, hidesRegion, isPointedAt }: ColumnHeadProps, width: number) {
+function detailsOf(props: ColumnHeadProps, width: number) {
+  const { range, remark, hidesRegion, isPointedAt } = props;
   const { region, fill, membership } = range;
   let room = width;
   const take = (wordings: readonly string[]): string => {
@@ -135,7 +139,12 @@ function detailsOf({ range, remark, hidesRegion, isPointedAt }: ColumnHeadProps,
   const id = hidesRegion ? [] : [t('Region {region}', { region })];
   const pointedId = take(isPointedAt ? id : []);
   const members = take(membership === null ? [] : [membership]);
-  const amounts = fill && !hidesRegion ? fillWordings(fill) : [];
+  const [long = '', ...brief] = fill && !hidesRegion ? fillWordings(fill) : [];
+  // Beside other columns, “then it splits” would read as a claim that this Region is the next to split.
+  const usual = props.isOpen === null || (fill?.share ?? 0) >= 1 ? long : (brief[0] ?? '');
+  const first =
+    props.isFullest && usual !== long ? t('fullest: {amount}', { amount: usual }) : usual;
+  const amounts = brief.length > 0 ? [first, ...brief] : [];
   // The id gives way to a short wording of the size, but not to the longest.
   const idFirst =
     pointedId || take(textWidth(`${id[0]}  ${amounts[1]}`, 14, true) < room - 20 ? id : []);
@@ -192,10 +201,12 @@ function Meter({
 }
 
 /** The line above the cards, which labels their parts: the term, the logs' indexes, and the data. */
-function Ruler({ range, space, isPlain, isLive }: ColumnHeadProps): ReactNode {
+function Ruler({ range, space, isPlain, isLive, hiddenLocks }: ColumnHeadProps): ReactNode {
   const { indexes, commit, term } = range;
   const { log, data, cellWidth, isLogNamed, size, head, perLine } = space;
   const more = perLine > 0 ? moreWords(range) : null;
+  const locks = perLine > 0 && hiddenLocks.length > 0 ? lockedWords(hiddenLocks) : null;
+  const locksWidth = locks === null ? 0 : textWidth(locks, 14, true) + 8;
   const committed = isPlain
     ? []
     : [t('committed up to {index}', { index: commit }), t('commit {index}', { index: commit })];
@@ -204,13 +215,13 @@ function Ruler({ range, space, isPlain, isLive }: ColumnHeadProps): ReactNode {
   const logWords =
     isLogNamed || log.width === 0
       ? ''
-      : fitting([...committed, t('log')], 14, space.width - wordsX);
+      : fitting([...committed, t('log')], 14, space.width - wordsX - locksWidth);
   const logEnd = isLogNamed
     ? log.x + indexes.length * cellWidth
     : wordsX + textWidth(logWords, 14, true);
-  const namesData = size === 'line' && perLine > 0 && logEnd + 8 <= data.x;
+  const namesData = size === 'line' && perLine > 0 && logEnd + 8 <= data.x && locks === null;
   const moreRoom = space.width - (namesData ? data.x + 40 : logEnd) - 8;
-  const hidden = more && fitting([more, `+${range.more}`, ''], 14, moreRoom);
+  const hidden = more && fitting([locks ?? more, more, `+${range.more}`, ''], 14, moreRoom);
   return (
     <p className="column-ruler" aria-hidden="true">
       {!isPlain && (
@@ -235,7 +246,11 @@ function Ruler({ range, space, isPlain, isLive }: ColumnHeadProps): ReactNode {
       )}
       {namesData && <span style={{ left: data.x }}>{t('data')}</span>}
       {hidden && (
-        <span className="column-more" data-more-keys={isLive ? range.startKey : undefined}>
+        <span
+          className="column-more"
+          data-tone={hidden === locks ? 'lock' : undefined}
+          data-more-keys={isLive ? range.startKey : undefined}
+        >
           {hidden}
         </span>
       )}

@@ -55,7 +55,11 @@ function groupLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
 }
 
 /** The arrows for snapshots and replica moves. They share a path, so a snapshot in transit replaces the move's arrow. */
-function moveLines({ overview, layout: { ranges, cards }, routes }: DrawnCluster): PictureLine[] {
+function moveLines({
+  overview,
+  layout: { plan, ranges, cards },
+  routes,
+}: DrawnCluster): PictureLine[] {
   const snapshots = cards.flatMap(({ snapshotFrom: from, store: to, region }) =>
     from ? { region, from, to, words: t('Snapshot from {store}', { store: nodeName(from) }) } : [],
   );
@@ -77,8 +81,10 @@ function moveLines({ overview, layout: { ranges, cards }, routes }: DrawnCluster
       mark: 'move',
       isDashed: false,
     } as const;
-    // A straight arrow runs through a narrow column, whose head names the move instead.
-    return lane.length > 2 ? { ...line, words } : line;
+    // In a narrow column, the arrow runs along the edge to pass the other replicas, and the head names the move.
+    if (lane.length > 2) return { ...line, words };
+    const { x } = cardSpace(plan, ranges.findLast((it) => it.region === region)?.startKey ?? '');
+    return { ...line, lane: lane.map(({ y }) => ({ x, y })) };
   });
 }
 
@@ -115,7 +121,7 @@ function waitLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
       // Offset the lock owner's and the waiter's lines, so that they run side by side.
       const side = kind === 'waits' ? 1 : -1;
       const x = dropOf(cardSpace(plan, range.startKey)) + 2 * side;
-      const y = boxIn(boxes, node).y - 3 + 2 * side;
+      const y = boxIn(boxes, node).y + side;
       const end = { x: topOf(tile).x + 10 * side, y: tile.y };
       const lane = [...steppedPath(from, plan.laneY, { x, y }), { x: end.x, y }, end];
       return { ...look, lane, isDashed: false };

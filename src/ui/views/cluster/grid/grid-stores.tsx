@@ -3,6 +3,7 @@
 
 import { greatest } from 'd3';
 import type { ReactNode } from 'react';
+import type { Bytes } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
 import type { CardModel, DrawnRange } from '../../../../projections/pictures/cluster/cards.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
@@ -16,7 +17,7 @@ import { StoreFrames, useSelectedNode } from '../parts/store-frames.tsx';
 import { StoreHead, useStoreLabels, type StoreCaption } from '../parts/store-head.tsx';
 import type { PictureShape, ShapeProps } from '../parts/picture-shape.ts';
 import { ColumnBands, MarksKey } from './backdrop.tsx';
-import { Callouts } from './callouts.tsx';
+import { Callouts, lockedIn } from './callouts.tsx';
 import { capacityIn, cardSpace } from './card-space.ts';
 import { ColumnHead } from './column-head.tsx';
 import { layOutGrid, logSpaceOf } from './grid-cards.ts';
@@ -42,6 +43,13 @@ function fullestOf(ranges: readonly DrawnRange[], count: number): RegionId | nul
   return others.length > 0 && others.every((it) => shareOf(it) < shareOf(best))
     ? best.region
     : null;
+}
+
+function hiddenLocksOf(cards: readonly CardModel[], { startKey }: DrawnRange): Bytes[] {
+  const tiles = cards
+    .flatMap((card) => (card.startKey === startKey ? card.parts : []))
+    .flatMap((part) => part.tiles);
+  return lockedIn(cards, startKey).filter((key) => !tiles.some((tile) => tile.key === key));
 }
 
 function GridStores(props: ShapeProps): ReactNode {
@@ -84,6 +92,7 @@ function GridStores(props: ShapeProps): ReactNode {
               space={cardSpace(plan, range.startKey)}
               y={boxIn(boxes, idOf.column(range.startKey)).y}
               remark={remarks[range.region]}
+              hiddenLocks={hiddenLocksOf(cards, range)}
               isFullest={range.region === fullest}
               isOpen={
                 overview.ranges.some(({ region }) => region !== range.region)

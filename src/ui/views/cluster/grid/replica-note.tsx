@@ -40,7 +40,13 @@ function noteOf(card: CardModel, { note, data, size }: CardSpace): Note | null {
     const both = gap.map((words) => [...first, words].join(' · '));
     const wordings = [...both, ...gap, second.join(' · '), ...first].filter(Boolean);
     const tone = isCandidate ? 'election' : behind + gap.length > 0 ? 'lock' : 'plain';
-    return { wordings: isCandidate ? [...wordings, ...role, ''] : wordings, kind: 'note', tone };
+    // The narrowest card leaves a note to its disc, its column's head and its accessible name, rather than cut it.
+    const shortest = isCandidate
+      ? [...role, '']
+      : size === 'marks'
+        ? [behind > 0 ? `−${behind}` : '', '']
+        : [];
+    return { wordings: [...wordings, ...shortest], kind: 'note', tone };
   }
   if (status === 'empty' && data.width === 0)
     return { wordings: [card.instead, ...role], kind: 'note', tone: 'replication' };

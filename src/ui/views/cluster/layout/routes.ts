@@ -70,7 +70,7 @@ export function routesAlong(
 ): Routes {
   function labelAt({ x, y }: Point, width: number): Box {
     const gutter = gutters.find((it) => y >= it.y && x >= it.x && x <= it.x + it.width);
-    const right = gutter ? gutter.x + gutter.width - 2 : plan.width;
+    const right = gutter ? gutter.x + gutter.width - 2 : plan.width - 4;
     return {
       x: clamp(0, x - width / 2, right - width),
       y: clamp(0, y - LABEL_HEIGHT / 2, plan.height - LABEL_HEIGHT),

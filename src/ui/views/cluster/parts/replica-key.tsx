@@ -79,7 +79,7 @@ function UsualFace({ tile, box }: Props): ReactNode {
   // If there is no room for the status line, show the lock's expiry in preference to its role.
   const expiry = tile.lock && news === undefined ? tile.news.slice(1) : [];
   // A long tag must stay clear of the padlock.
-  const tagWidth = widthBesideName - (!tile.lock ? 0 : box.width < 130 ? 14 : 26);
+  const tagWidth = widthBesideName - (!tile.lock ? 0 : box.width < 130 ? 20 : 28);
   const tagSize = box.width < 130 ? 12 : 14;
   const tag = [...expiry, ...tags, ...(news ? [] : progressWords(tile))].find(
     (words) => !isLow && textWidth(words, tagSize, true) <= tagWidth,
