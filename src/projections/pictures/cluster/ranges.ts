@@ -19,6 +19,7 @@ import {
   type MappedRegion,
   rangeName,
 } from '../../topics/cluster/region-map.ts';
+import { series } from '../../state/format.ts';
 import type { Replica } from '../../state/raft.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld } from '../../state/world.ts';
@@ -131,3 +132,12 @@ export const rangeNames = ({ startKey, endKey }: Bounds): string[] =>
     const fullName = rangeName({ from, to });
     return from === null ? fullName : [...(i === 0 ? [fullName] : []), t('from {from}', { from })];
   });
+
+/** Like `rangeNames`, but they also name the kind of keys if the cluster has both kinds. */
+export function columnNames(range: PictureRange): string[] {
+  const names = rangeNames(range);
+  if (range.space === null) return names;
+  const kinds = range.space === 'raw' ? [t('raw keys')] : [t('transactional keys'), t('txn keys')];
+  const isWhole = [range.startKey, range.endKey].every((bound) => borderText(bound, 9) === null);
+  return isWhole ? kinds : [...kinds.map((kind) => series([kind, names[0] ?? ''])), ...names];
+}

@@ -9,11 +9,11 @@ const RAW = ['batch-put ann 1 bob 2', 'wait 1s'];
 const spacesOf = (page: DomPage, tiles: string): (string | null)[] =>
   attributes(page, `.replica-card[data-mark=leader] ${tiles}`, 'data-space');
 
-test('a first prewrite gets its own row at once, and leaves no tile behind', async () => {
+test('a first prewrite gets its own column at once, and leaves no tile behind', async () => {
   const page = await openView('regions&api=raw', ...RAW, 'hold MsgAppendResponse');
   await page.run('begin', 'put ann 100', 'commit', 'wait 200ms');
   expect(spacesOf(page, '[data-key=ann]')).toEqual(['raw', 'txn']);
-  expect.soft(page.text(page.css('.cluster-picture'))).toContain('Transactional keys');
+  expect(page.texts('.column-title strong')).toEqual(['raw keys', 'transactional keys']);
 
   await page.run('release MsgAppendResponse', 'wait 2s');
   expect(spacesOf(page, '[data-key=ann]')).toEqual(['raw', 'txn']);

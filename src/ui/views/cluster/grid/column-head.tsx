@@ -8,7 +8,7 @@ import { fitted, fitting, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { DrawnRange } from '../../../../projections/pictures/cluster/cards.ts';
 import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
-import { borderText, rangeNames } from '../../../../projections/pictures/cluster/ranges.ts';
+import { borderText, columnNames } from '../../../../projections/pictures/cluster/ranges.ts';
 import { series } from '../../../../projections/state/format.ts';
 import type { RegionFill } from '../../../../projections/topics/cluster/region-fill.ts';
 import { lockedWords, moreWords } from '../parts/card-parts.tsx';
@@ -55,7 +55,7 @@ export function fillWordings({ count, limit, unit, share }: RegionFill): string[
 
 function nameOf(range: DrawnRange, { size, width }: CardSpace): { text: string; size: number } {
   if (size !== 'disc')
-    return fitted(rangeNames(range), [13, 14], size === 'marks' ? width : width * 0.45);
+    return fitted(columnNames(range), [13, 14], size === 'marks' ? width : width * 0.45);
   const starts = [9, 5, 4, 3].map((letters) => borderText(range.startKey, letters) ?? t('first'));
   return { text: fitting([...starts, ''], 11.5, width), size: 12 };
 }
@@ -70,7 +70,7 @@ export const ColumnHead = memo(function ColumnHead(props: ColumnHeadProps): Reac
   const { region, startKey, fill } = range;
   const isWide = space.size === 'line' || space.size === 'stacked';
   const name = nameOf(range, space);
-  const keys = rangeNames(range)[0] ?? '';
+  const keys = columnNames(range)[0] ?? '';
   const hint = isOpen
     ? t('{keys}: close this Region', { keys })
     : t('{keys}: open this Region', { keys });
