@@ -1,4 +1,4 @@
-// Tests the cluster picture in the page: opening Regions, keyboard navigation, dragging, zones and the bank.
+// Tests the cluster picture in the page: its columns, switches and log cells, the keyboard, dragging, zones and the bank.
 // @ci
 import { expect, test } from 'vitest';
 import {
@@ -12,63 +12,124 @@ import {
   THREE_REGIONS,
 } from '../../../testing/dom/view-pages.ts';
 import { accessibleName } from '../../../testing/dom/controls.ts';
+import type { DomPage } from '../../../testing/dom/dom-page.ts';
 
-test('a key range opens its Region, whose header leads to the other Regions and back', async () => {
+const openColumns = (page: DomPage): string[] => page.texts('.column-keys[aria-expanded=true]');
+const focusedIn = (page: DomPage): string => accessibleName(page.document.activeElement!);
+
+/** Lets a glide finish. */
+const glide = (page: DomPage): Promise<void> => page.wait(800, 200);
+
+test('a click on a range opens its column, and a second click closes it', async () => {
   const page = await openView('regions', ...THREE_REGIONS);
-  const head = () => page.text(page.css('.picture-head'));
-  expect(head()).toBe('3 Regions');
+  const sizesAfter = async (name: string) => {
+    await clickInView(page, name);
+    await glide(page);
+    return attributes(page, '.column-head', 'data-size');
+  };
+  expect(page.text(page.css('.picture-head'))).toBe('3 Regions');
   expect(attributes(page, '.replica-card[data-mark=leader]', 'data-cell')).toEqual([
-    's3 1001',
     's1 1005',
     's2 1',
+    's3 1001',
   ]);
+  expect(openColumns(page)).toEqual([]);
 
-  await clickInView(page, 'f until t: open this Region');
-  expect(head()).toBe('Cluster › Region 1005 keys f to t, 3 replicas');
-  expect(page.texts('.key-tile b')).toEqual(['3', '3', '3']);
+  expect(await sizesAfter('f until t: open this Region')).toEqual(['marks', 'stacked', 'marks']);
+  expect(openColumns(page)).toEqual(['f until t']);
+  expect(page.texts('[data-cell$=" 1005"] .key-tile b')).toEqual(['3', '3', '3']);
 
-  await clickInView(page, 'Go to another Region');
-  await page.click(/^Region 1001/, { role: 'menuitem' });
-  expect(head()).toContain('Region 1001 keys before f');
+  expect(await sizesAfter('before f: open this Region')).toEqual(['stacked', 'marks', 'marks']);
+  await page.run('kill s2', 'wait 3s');
+  expect(openColumns(page)).toEqual(['before f']);
 
-  await page.click(page.css('.region-crumb'));
-  expect(attributes(page, '.region-crumb', 'aria-pressed')).toEqual(['true']);
+  await clickInView(page, 'Region 1001');
+  expect(attributes(page, '.column-head [aria-pressed=true]', 'data-region')).toEqual(['1001']);
 
-  await page.click(page.css('.cluster-crumb'));
-  await page.click(page.css('[data-cell="s2 1005"]'));
-  expect(attributes(page, '.replica-card[aria-selected=true]', 'data-cell')).toEqual(['s2 1005']);
+  expect(await sizesAfter('before f: close this Region')).toEqual(Array(3).fill('stacked'));
+  expect(openColumns(page)).toEqual([]);
 
-  await page.click(/focus/, { within: page.css('.picture-head') });
-  expect(head()).toBe('3 Regions');
+  await page.click(page.css('[data-cell="s1 1005"]'));
+  expect(attributes(page, '.replica-card[aria-selected=true]', 'data-cell')).toEqual(['s1 1005']);
+  expect(await page.newCommands()).toEqual(['kill s2']);
 });
 
-test('keys reach rows, replicas and tiles from a store’s name, and Enter selects', async () => {
+test('a power switch kills its store and restarts it, by a click or a key', async () => {
+  const page = await openView('regions');
+  const power = () => attributes(page, '.store-power', 'aria-checked');
+  expect(power()).toEqual(['true', 'true', 'true']);
+
+  await page.click('Power of S2', { role: 'switch' });
+  expect(await page.newCommands()).toEqual(['kill s2']);
+  expect(power()).toEqual(['true', 'false', 'true']);
+  expect(page.css('[data-cell="s2 1"]').dataset['mark']).toBe('down');
+  expect(page.texts('.store-head[aria-pressed=true]')).toEqual([]);
+
+  await page.press('{Enter}');
+  expect(await page.newCommands()).toEqual(['restart s2']);
+  expect(power()).toEqual(['true', 'true', 'true']);
+});
+
+test('a click on a log cell selects that entry of that Region, on every replica', async () => {
+  const page = await openView('regions', ...THREE_REGIONS, 'put joe 7 --raw', 'wait 1s');
+  const selected = () => attributes(page, '.log-entry[aria-pressed=true]', 'aria-label');
+
+  await page.click(/^entry \d+, joe = 7/, { within: page.css('[data-cell="s2 1005"]') });
+  expect(selected()).toEqual(Array(3).fill('entry 7, joe = 7, term 6, applied'));
+  expect(page.texts('[data-cell$=" 1005"] .log-entry[aria-pressed=true]')).toHaveLength(3);
+  expect(page.text('Selection')).toContain('Entry 7');
+  expect(await page.newCommands()).toEqual([]);
+});
+
+/** There is no layout here, so this gives each part of the picture the left edge that its styles add up to. */
+function placeParts(page: DomPage): void {
+  const leftOf = (part: HTMLElement | null): number =>
+    part === null ? 0 : (parseFloat(part.style.left) || 0) + leftOf(part.parentElement);
+  for (const part of page.css('.cluster-table').querySelectorAll<HTMLElement>('[tabindex], button'))
+    part.getBoundingClientRect = () => new page.window.DOMRect(leftOf(part), 0, 1, 1);
+}
+
+test('arrow keys go along a row through its switch, cells and tiles, and up to the columns’ heads', async () => {
   const page = await openView('regions', ...THREE_REGIONS);
-  const focused = () => accessibleName(page.document.activeElement!).split(':')[0];
+  const focusAfter = (keys: string) =>
+    afterKeys(page, keys, () => /^(.*?Region \d+|[^,:]*)/.exec(focusedIn(page))?.[0]);
+  placeParts(page);
   page.css('.store-head').focus();
 
-  expect(await afterKeys(page, 'End Home ArrowRight ArrowLeft', focused)).toEqual([
-    'S3',
-    'S1',
-    'S2',
-    'S1',
+  expect(await focusAfter('ArrowRight ArrowDown ArrowRight ArrowRight')).toEqual([
+    'Power of S1',
+    'Power of S2',
+    'Store 2, Region 1001',
+    'entry 7',
   ]);
-  expect(await afterKeys(page, 'PageDown PageUp ArrowDown PageDown ArrowUp', focused)).toEqual([
+  await page.press('{Enter}');
+  expect(attributes(page, '.log-entry[aria-pressed=true]', 'data-index')).toEqual(['7', '7', '7']);
+
+  expect(await focusAfter('ArrowRight ArrowRight ArrowRight')).toEqual([
+    'entry 8',
+    'ann',
+    'Store 2, Region 1005',
+  ]);
+  await page.press('{Control>}{ArrowDown}{/Control}{Enter}');
+  expect(attributes(page, '.replica-card[aria-selected=true]', 'data-cell')).toEqual(['s2 1005']);
+
+  expect(await focusAfter('End Enter')).toEqual(['zoe', 'zoe']);
+  expect(page.texts('.key-tile[aria-pressed=true] code')).toEqual(['zoe', 'zoe', 'zoe']);
+
+  page.css('[data-cell="s2 1005"]').focus();
+  expect(await focusAfter('ArrowUp ArrowUp End Home PageDown ArrowLeft ArrowDown Home')).toEqual([
+    'Store 1, Region 1005',
+    'f until t',
     'from t on',
-    'S1',
     'before f',
     'from t on',
     'f until t',
+    'Store 1, Region 1005',
+    'S1',
   ]);
 
-  await page.press('{Control>}{ArrowDown}{/Control}');
-  expect(focused()).toBe('f until t');
-
-  await page.press('{End}{ArrowLeft}{Enter}');
-  expect(attributes(page, '.replica-card[aria-selected=true]', 'data-cell')).toEqual(['s3 1005']);
-
-  await page.press('{ArrowRight}{Enter}');
-  expect(page.texts('.key-tile[aria-pressed=true] code')).toEqual(['joe', 'joe', 'joe']);
+  await page.press('{PageUp}{Enter}');
+  expect(openColumns(page)).toEqual(['before f']);
 });
 
 test('a drag moves a replica, leadership or money, unless Escape takes it back', async () => {
@@ -117,7 +178,11 @@ test('the link between two zones shows their latency, and its menu changes it', 
 
   expect(await choose(/^150/)).toEqual(['latency zone=west zone=east 150ms']);
   expect(await choose(/^Cut all/)).toEqual(['partition s1,pd1,c1|s3,c3']);
-  expect(page.texts('.zone-delay')).toEqual(['20 ms each way', 'cut', '60 ms each way']);
+  expect(page.texts('.zone-delay')).toEqual([
+    'to west: 20 ms each way',
+    'to west: cut',
+    'to central: 60 ms each way',
+  ]);
 });
 
 test('the bank follows a transfer between the pinned accounts, and totals them', async () => {
@@ -176,23 +241,46 @@ test('with time stopped, arrows choose a message and Enter selects it', async ()
   expect(attributes(page, '[data-message][aria-pressed=true]', 'data-message')).toEqual([second]);
 });
 
-test('buttons zoom into many Regions, and move by half of the rows in sight', async () => {
+/** Opens a cluster with 56 Regions, whose columns are only stripes. */
+function openStripes(): Promise<DomPage> {
   const keys = Array.from({ length: 55 }, (_, i) => `k${i + 10}`);
-  const page = await openView(
-    'regions&stores=1',
-    `split-at-leader r1 ${keys.join(' ')}`,
-    'wait 500ms',
-  );
+  return openView('regions&stores=1', `split-at-leader r1 ${keys.join(' ')}`, 'wait 500ms');
+}
+
+test('a stripe opens when the keys move to it, and closes when the focus leaves', async () => {
+  const page = await openStripes();
+  await glide(page);
+  expect(page.texts('.replica-card')).toEqual([]);
+  page.css('.store-head').focus();
+
+  for (const [key, name] of [
+    ['PageDown', 'k19 until k20'],
+    ['ArrowLeft', 'k18 until k19'],
+    ['End', 'from k64 on'],
+  ]) {
+    await page.press(`{${key}}`);
+    await glide(page);
+    expect(focusedIn(page), key).toBe(`${name}: close this Region`);
+    expect(page.texts('.replica-card'), key).toHaveLength(1);
+  }
+
+  page.find('Zoom in').focus();
+  await glide(page);
+  expect(page.texts('.replica-card')).toEqual([]);
+});
+
+test('buttons zoom into many Regions, and move by half of the columns in sight', async () => {
+  const page = await openStripes();
   const head = page.css('.picture-head');
 
-  for (const [button, rows] of [
+  for (const [button, columns] of [
     ['Zoom in', '15 to 42'],
     ['Earlier keys', '1 to 28'],
     ['Later keys', '15 to 42'],
     ['Zoom out', undefined],
   ] as const) {
     await page.click(button, { within: head });
-    expect(/Rows (\d+ to \d+)/.exec(page.text(head))?.[1], button).toBe(rows);
+    expect(/Columns (\d+ to \d+)/.exec(page.text(head))?.[1], button).toBe(columns);
   }
 });
 
@@ -209,7 +297,7 @@ test('each member of PD shows its own state, and can be selected', async () => {
 });
 
 test.for([
-  ['first-split', 5, /Region 1001 new 16 keys limit 24.*Region 1 14 keys limit 24/],
+  ['first-split', 5, /Region 1001 new 16 of 24 keys.*Region 1 14 of 24 keys/],
   ['txn-async', 1, /ann 100 Commit record start_ts 1 → commit_ts 3/],
 ] as const)('the lesson %s draws the numbers of its topic', async ([scene, step, numbers]) => {
   const page = await openStep(scene, step);

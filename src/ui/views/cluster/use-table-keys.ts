@@ -67,8 +67,9 @@ export function useTableKeys(
     const ownHead = target.closest('.column-head');
     const ownRange = allIn(ownHead, '[data-range]')[0]?.dataset['range'];
     const place = ranges.findIndex(({ startKey }) => startKey === ownRange);
-    const leavesHead =
-      place >= 0 && sideways !== undefined && !ownHead?.contains(cells[sideways] ?? null);
+    // Home and End go to the first and the last range, even if those are stripes and have no head yet.
+    const isInHead = key.startsWith('Arrow') && ownHead?.contains(cells[sideways ?? at] ?? null);
+    const leavesHead = place >= 0 && sideways !== undefined && !isInHead;
     const rangeStep = { ArrowLeft: -1, ArrowRight: 1, Home: -Infinity, End: Infinity }[key];
     if ((key === 'Enter' || key === ' ') && target.matches('.replica-card, g'))
       target.dispatchEvent(new MouseEvent('click', { bubbles: true, shiftKey }));

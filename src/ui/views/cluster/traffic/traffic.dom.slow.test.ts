@@ -61,16 +61,23 @@ test('an overloaded leader has the only queue, and its followers are half busy w
     'width: 50%;',
   ]);
   expect(page.texts('.store-bar [data-full]')).toEqual(['100%']);
-  expect(page.texts('.store-queue')).toEqual([expect.stringMatching(/^\d+ wait/), '', '']);
+  expect(page.texts('.store-queue')).toEqual([
+    expect.stringMatching(/^\d+ wait/),
+    'copying',
+    'copying',
+  ]);
   // Allow 9 to 11, because jitter can shift a response into a neighboring second.
-  expect(page.texts('.replica-rate')).toEqual([
+  expect(page.texts('.replica-note [data-kind=rate]')).toEqual([
     expect.stringMatching(/^serves (9|10|11) a second/),
     'copies 10 a second',
     'copies 10 a second',
   ]);
 
-  await page.click(/open this Region/, { within: page.css('.stage') });
-  expect(page.texts('.region-crumb, .replica-rate')).toEqual(['Region 1']);
+  await page.run('split-at-leader r1 joe', 'wait 3s');
+  await page.click('before joe: open this Region');
+  await page.wait(800, 200);
+  expect(page.texts('.replica-note [data-kind=rate]')).toEqual([]);
+  expect(page.texts('.key-tile code')).toContain('abe');
 });
 
 /** Makes new elements report a phone's width, because the picture measures its own element rather than the window. */
