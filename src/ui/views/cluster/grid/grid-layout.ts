@@ -29,6 +29,8 @@ const QUEUE_WIDTH = { usual: 96, phone: 36 };
 /** The height of the note on simulated costs, below the stores. */
 export const COST_NOTE = 20;
 export const ROW = { lowest: 33, touchable: 44, upright: 88, highest: 136, withTopic: 190 };
+/** Under traffic a card has no tiles, so its row can be lower. */
+const LOWEST_WITH_TRAFFIC = 30;
 const TEAR = 14;
 
 export interface GridOptions {
@@ -77,9 +79,10 @@ function rowHeights(
   const count = Math.max(1, heads.length);
   const gaps = sum(groups, ({ stores }) => Math.max(0, stores.length - 1));
   const highest = topic === 'sizes' || topic === 'locks' ? ROW.withTopic : ROW.highest;
+  const lowest = prefersTouch ? ROW.touchable : overview.traffic ? LOWEST_WITH_TRAFFIC : ROW.lowest;
   // Wide gaps show the entries that travel between the rows, but only tall rows can afford them.
-  const usualGap = clamp(4, (free / count - 60) * 0.3, 18);
-  const lowest = prefersTouch ? ROW.touchable : ROW.lowest;
+  const leastGap = prefersTouch || free >= count * lowest + gaps * 4 ? 4 : 2;
+  const usualGap = clamp(leastGap, (free / count - 60) * 0.3, 18);
   const row = Math.floor(clamp(lowest, (free - gaps * usualGap) / count, highest));
   return { row, gap: clamp(usualGap, (free - count * row) / Math.max(1, gaps), 32) };
 }

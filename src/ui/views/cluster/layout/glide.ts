@@ -40,6 +40,8 @@ function columnStarts(from: PicturePlan, to: PicturePlan): [string, Box][] {
 /** Whether one plan can turn into the other without any store passing through another. */
 export function canGlide(from: PicturePlan, to: PicturePlan): boolean {
   if (from.shape !== to.shape || from.stores.length > to.stores.length) return false;
+  // The stores' headers change at once, so a wider one would cover cards that are still on their way.
+  if (from.storeHead !== to.storeHead) return false;
   if (to.shape === 'grid') return from.stores.every((store, i) => store === to.stores[i]);
   return [0.25, 0.5, 0.75].every((progress) => {
     const boxes = to.stores.map((store) => boxIn(planAt(from, to, progress).boxes, store));
@@ -53,12 +55,13 @@ export function planAt(from: PicturePlan, to: PicturePlan, progress: number): Pi
   const eased = Math.sin((progress * Math.PI) / 2);
   const starts = new Map([...from.boxes, ...columnStarts(from, to)]);
   // A new store's row enters from below, where the others make room for it.
-  const lastStore = from.stores.at(-1) ?? '';
-  const shift = boxIn(from.boxes, lastStore).y - boxIn(to.boxes, lastStore).y;
-  for (const store of to.shape === 'grid' ? to.stores.slice(from.stores.length) : []) {
-    const end = boxIn(to.boxes, store);
-    const { height } = boxIn(from.boxes, lastStore);
-    starts.set(store, { ...end, y: end.y + shift + height - end.height, height });
+  for (const [i, store] of to.stores.entries()) {
+    const above = to.stores[i - 1];
+    if (to.shape === 'ring' || above === undefined || from.boxes.has(store)) continue;
+    const start = boxIn(starts, above);
+    const end = boxIn(to.boxes, above);
+    const gap = boxIn(to.boxes, store).y - end.y - end.height;
+    starts.set(store, { ...start, y: start.y + start.height + gap });
   }
   const boxes = [...to.boxes].map(([id, end]): [string, Box] => {
     const start = starts.get(id) ?? end;
