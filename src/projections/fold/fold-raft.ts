@@ -83,6 +83,9 @@ export function foldRaftstore(
       resumeTimer(world, at, replica);
       replica.sleep = { asleep: false, since: at };
       return;
+    case 'raftstore/snapshot-installed':
+      delayTimer(world, at, replica);
+      return foldReplica(world, at, replica, event);
     default:
       return foldReplica(world, at, replica, event);
   }
@@ -239,13 +242,15 @@ function changeTerm(world: World, replica: Writable<Replica>, term: number, at: 
 function changeRole(world: World, replica: Writable<Replica>, role: Role, at: Micros): void {
   if (replica.role === 'leader' && role !== 'leader') endLeadership(world, replica, at);
   if (replica.campaign !== null) endCampaign(world, replica, wonBy(replica.campaign, role));
+  const changesTimeout = (replica.role === 'leader') !== (role === 'leader');
   if (replica.role !== role) replica.since = at;
   replica.role = role;
   if (replica.isTransferring) replica.isTransferring = false;
   replica.campaign = null;
   replica.leaderId = 0;
   replica.leader = null;
-  updateDeadline(world, replica);
+  // Otherwise the deadline stands, including any delay by a pause or a snapshot.
+  if (changesTimeout) updateDeadline(world, replica);
 }
 
 /** Whether taking on `role` means that the replica won this campaign. A pre-vote is won by becoming a candidate. */
@@ -346,6 +351,13 @@ function resumeTimer(world: World, at: Micros, replica: Writable<Replica>): void
   const counted = (tickAt(Math.max(setAt, sleep.since)) - tickAt(setAt)) / tickMicros;
   replica.timer = { ...timer, elapsed: timer.elapsed + counted, setAt: at };
   updateDeadline(world, replica);
+}
+
+/** A replica counts no ticks while it installs a snapshot, whose arrival has reset its election timer. */
+function delayTimer(world: World, at: Micros, replica: Writable<Replica>): void {
+  const { timer } = replica;
+  if (timer !== null)
+    replica.timer = { ...timer, endsAt: deadlineOf(world, replica, { ...timer, setAt: at }) };
 }
 
 function changeProgress(

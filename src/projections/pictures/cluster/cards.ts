@@ -392,5 +392,8 @@ export function timeLeft(
     leading === null ||
     !knowsLeader ||
     (leader !== null && now > (heartbeatDue(world, replica) ?? now));
-  return isAlways || isOverdue ? running('timer', timer.setAt, timer.endsAt) : null;
+  // A full rim is the whole timeout, even if the timer was stopped for a while or had counted some ticks before it was set.
+  const { setAt, endsAt, ticks, elapsed, tickMicros } = timer;
+  const span = Math.min(ticks * tickMicros, endsAt - setAt + elapsed * tickMicros);
+  return isAlways || isOverdue ? running('timer', endsAt - span, endsAt) : null;
 }

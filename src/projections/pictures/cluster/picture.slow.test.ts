@@ -53,13 +53,14 @@ if (count === undefined) storms.push(['liars', 71399]);
 const totals: Record<string, number> = {};
 
 test.each(storms)(
-  'every card and tile is accurate in the %s storm of seed %d',
+  'every card, log, rim, meter and tile is accurate in the %s storm of seed %d',
   { timeout: 120_000 },
   async (kind, seed) => {
     const { faults, counts } = await comparePicture((await runKind(kind, seed)).recording);
     for (const [what, n] of Object.entries(counts)) totals[what] = (totals[what] ?? 0) + n;
     expect(faults.slice(0, 3)).toEqual([]);
-    expect(counts['cards']).toBeGreaterThan(0);
+    for (const what of ['cards', 'applied cells', 'groups', 'moments while scrubbing backward'])
+      expect(counts[what], what).toBeGreaterThan(0);
   },
 );
 

@@ -49,9 +49,13 @@ const fillsOf = untilChange((world) => {
 function newestStore({ replicas }: StableWorld, region: RegionId): NodeId {
   let newest = '';
   let most = -1;
+  let newestVersion = 0;
   for (const store in replicas) {
-    const applied = replicas[store]?.[region]?.applied ?? -1;
-    if (applied > most) [newest, most] = [store, applied];
+    const { applied = -1, described } = replicas[store]?.[region] ?? {};
+    // A split moves a store's rows only once it is on that store's disk, a moment after it is applied.
+    const version = described?.epoch.version ?? 0;
+    if ((applied - most || version - newestVersion) > 0)
+      [newest, most, newestVersion] = [store, applied, version];
   }
   return newest;
 }

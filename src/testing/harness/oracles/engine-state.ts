@@ -8,11 +8,12 @@ import type { MvccEvent } from '../../../tikv/mvcc/event.ts';
 import type { Node } from '../../../tikv/node/node.ts';
 import type { Entry } from '../../../tikv/raft/entry.ts';
 import { commandOf } from '../../../tikv/raftstore/command.ts';
-import { regionStatesOn, type RaftApplyState } from '../../../tikv/raftstore/engines.ts';
+import { regionStatesOn } from '../../../tikv/raftstore/engines.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { decodeRawKey, decodeRawValue } from '../../../tikv/raftstore/raw-codec.ts';
 import type { Region } from '../../../tikv/raftstore/region.ts';
 import type { Store } from '../../../tikv/raftstore/store.ts';
+import { applyStateOn, engineLogOf, logOn, type EngineLog } from './engine-log.ts';
 
 export interface EngineKeyState {
   value: Bytes | null;
@@ -39,6 +40,13 @@ export interface EngineReplicaState {
   readonly isDurable: boolean;
   /** For each encoded key, the newest write that is in the log but not yet applied. */
   readonly pending: ReadonlyMap<Bytes, EngineWriteState>;
+  readonly log: EngineLog;
+}
+
+export interface EngineRow {
+  readonly key: Bytes;
+  readonly size: number;
+  readonly isCounted: boolean;
 }
 
 export interface EngineStoreState {
@@ -47,6 +55,7 @@ export interface EngineStoreState {
   readonly leaving: readonly RegionId[];
   /** Indexed by encoded key. */
   readonly keys: ReadonlyMap<Bytes, EngineKeyState>;
+  readonly rows: readonly EngineRow[];
 }
 
 /** Reads a store's state. For a killed store, it combines the last in-memory state with the log on disk. */
@@ -75,6 +84,7 @@ export function engineStateOf(node: Node, disk: DiskImage, hasPower: boolean): E
         isInstalling: peer.installing !== null || peer.raft.raft.unstable.snapshot !== null,
         isDurable: Math.max(appliedOn(disk, id), durable.at(-1)?.index ?? 0) >= applied,
         pending: writesOf(tail, durable, keys),
+        log: engineLogOf(id, peer, { memory, disk, hasPower }),
       },
     ];
   });
@@ -82,17 +92,21 @@ export function engineStateOf(node: Node, disk: DiskImage, hasPower: boolean): E
     const admin = changing && commandOf(changing.entry).admin;
     return admin?.type === 'commit-merge' ? admin.source.id : [];
   });
-  return { replicas: new Map(replicas), leaving, keys };
+  return { replicas: new Map(replicas), leaving, keys, rows: rowsOn(memory) };
 }
 
 const appliedOn = (disk: DiskImage, region: RegionId): number =>
-  (disk.apply_state?.find(([id]) => id === region)?.[1] as RaftApplyState | undefined)
-    ?.appliedIndex ?? 0;
+  applyStateOn(disk, region)?.appliedIndex ?? 0;
 
-const logOn = (disk: DiskImage, region: RegionId): Entry[] =>
-  (disk.raft_log ?? [])
-    .filter(([key]) => (key as readonly number[])[0] === region)
-    .map(([, row]) => row as unknown as Entry);
+/** Lists the rows of all column families. A split check counts raw keys and commit records toward its key limit. */
+const rowsOn = (disk: DiskImage): EngineRow[] =>
+  (['cf_default', 'cf_lock', 'cf_write'] as const).flatMap((family) =>
+    bytesOn(disk, family).map(([key, value]) => ({
+      key,
+      size: key.length + value.length,
+      isCounted: family === 'cf_write' || decodeRawKey(key) !== null,
+    })),
+  );
 
 /** Returns each transactional key's newest committed value and its lock, by encoded key. */
 function versionsIn(events: readonly MvccEvent[]): Map<Bytes, EngineKeyState> {
