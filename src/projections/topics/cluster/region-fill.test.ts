@@ -75,3 +75,9 @@ test('PD’s figures take over when a key has more versions than the world keeps
   await runAll(lab, [...times(60, (i) => `put a ${i} --txn`), 'wait 5s']);
   expect(regionFill(lab.world, 1)).toMatchObject({ count: 60, unit: 'rows' });
 });
+
+test('a meter keeps its rows when the store that has applied the most is destroyed', async () => {
+  const lab = await labOf();
+  await runAll(lab, ['wait 4s', 'put a 1 --txn', 'put b 2 --txn', 'wait 2s', 'destroy s1']);
+  expect(regionFill(lab.world, 1)).toMatchObject({ count: 2, unit: 'rows' });
+});

@@ -46,11 +46,12 @@ const fillsOf = untilChange((world) => {
 });
 
 /** Returns the store that has applied the most of a Region's log, or an empty id if none has a replica. */
-function newestStore({ replicas }: StableWorld, region: RegionId): NodeId {
+function newestStore({ replicas, nodes }: StableWorld, region: RegionId): NodeId {
   let newest = '';
   let most = -1;
   let newestVersion = 0;
   for (const store in replicas) {
+    if (nodes[store]?.status === 'destroyed') continue;
     const { applied = -1, described } = replicas[store]?.[region] ?? {};
     // A split moves a store's rows only once it is on that store's disk, a moment after it is applied.
     const version = described?.epoch.version ?? 0;

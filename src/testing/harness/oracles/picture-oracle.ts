@@ -70,7 +70,12 @@ export function compareMoment(found: PictureFindings, moment: Moment, model: Pic
     else {
       found.where = `r${region}`;
       compareMeter(found, moment, column, members);
-      compareGroup(found, column, members);
+      // A destroyed store has no state left to read, but what it had committed still counts for its column.
+      const hasLostStore = Object.values(world.nodes).some(
+        ({ id, status }) => status === 'destroyed' && world.replicas[id]?.[region] !== undefined,
+      );
+      if (hasLostStore) found.count('groups with a destroyed store');
+      else compareGroup(found, column, members);
     }
   }
 }
