@@ -95,12 +95,14 @@ test('faults have room: a partition, a replica that misses a split, a cut link a
     'heal',
     'cut s1 s5',
     'latency s2 s3 300ms',
-    'join s6',
-    'operator add transfer-peer r1 s2 s6',
   ]) {
     await runAll(lab, [line, 'wait 1500ms']);
     checkEveryScreen(lab.world, line);
   }
+  await runAll(lab, ['config set region-schedule-limit 0', 'join s6', 'wait 1s']);
+  await runAll(lab, ['operator add transfer-peer r1 s2 s6', 'wait 100ms']);
+  expect(laidOut(lab.world).overview.moves).toMatchObject([{ from: 's2', to: 's6' }]);
+  checkEveryScreen(lab.world, 'a move');
 });
 
 test('a transfer that waits for a lock has room, with every topic and level of detail', async () => {
