@@ -54,7 +54,7 @@ const ERRORS: Record<string, Planted> = {
   'the term of entry': inCells((it) => (it.isDisputed ? { ...it, term: 5 } : it)),
   'the state of entry': inCells((it) => (it.state === 'disk' ? { ...it, state: 'committed' } : it)),
   'the label of entry': inCells((it) => ({ ...it, label: it.label.replace('= 2', '= 1') })),
-  'being disputed': inCells(({ isDisputed: _, ...cell }) => cell),
+  'being disputed': inCells(({ isDisputed: _disputed, ...cell }) => cell),
   'being doomed': inCells((it) => ({ ...it, isDoomed: it.isDisputed === true })),
   'the commit line': inCards(({ log, commit }) => ({ commit: log.at(-1)?.index ?? commit })),
   'the term is': inCards(({ term, status }) => ({ term: status === 'down' ? term - 1 : term })),
