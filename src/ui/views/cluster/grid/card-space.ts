@@ -89,7 +89,7 @@ function withOneTile({ width, height }: Size): Inside {
 function keysOnly({ width, height }: Size): Inside {
   const size = width < 130 ? 14 : 22;
   const head = { width: size + 4, height };
-  const body = { x: head.width + 3, width: width - head.width - 6 };
+  const body = { x: head.width + 2, width: width - head.width - 4 };
   return {
     head,
     disc: discIn(head.width, (height - size) / 2, size),
@@ -233,7 +233,8 @@ export function cardSpace(plan: PicturePlan, startKey: Bytes): CardSpace {
   const gutter = isWide
     ? clamp(isNarrow(plan.width) ? 10 : 18, (column.width - 640) * 0.6, 116)
     : 0;
-  const width = column.width - gutter - (isWide ? 12 : size === 'marks' ? 8 : 3);
+  const width =
+    column.width - gutter - (isWide ? 12 : size === 'marks' && !plan.isKeysOnly ? 8 : 3);
   const inside =
     size === 'disc' || size === 'stripe'
       ? discOnly({ width, height })

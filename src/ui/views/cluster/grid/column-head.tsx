@@ -226,7 +226,7 @@ function Ruler({ range, space, isPlain, isLive, hiddenLocks }: ColumnHeadProps):
     <p className="column-ruler" aria-hidden="true">
       {!isPlain && (
         <span style={{ width: head.width }}>
-          {fitting([t('term {term}', { term }), t('term')], 13, log.x || head.width)}
+          {fitting([t('term {term}', { term }), t('term')], 13, log.x ? log.x - 6 : head.width)}
         </span>
       )}
       {isLogNamed &&

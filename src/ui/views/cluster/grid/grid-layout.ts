@@ -106,7 +106,12 @@ export function planGrid(
   const fixed = actors.bottom + COLUMN_HEAD + groupsHeight(overview) + footer;
   // The lane gives up its height to the rows once they would not fit otherwise.
   const fullLane = actors.boxes.length === 0 ? 0 : LABEL_HEIGHT + 4;
-  const lane = clamp(Math.min(fullLane, 12), size.height - fixed - heads.length * 44, fullLane);
+  const leastLane = narrow && groupedBy === 'zone' ? 2 : 12;
+  const lane = clamp(
+    Math.min(fullLane, leastLane),
+    size.height - fixed - heads.length * 44,
+    fullLane,
+  );
   // A lesson's text leaves a phone little height, and it matters more to see all its stores than to have tall rows.
   const mustFit = (topic !== undefined || detail !== 'usual') && heads.length <= 5;
   const { row, gap } = rowHeights(overview, size.height - fixed - lane, narrow && !mustFit);

@@ -66,7 +66,12 @@ export function PrintedFace(props: Props): ReactNode {
   const size = box.width < 140 ? 12 : height >= 90 ? largeSize : 14;
   const inner = box.width - (tile.print ? 6 : 16);
   const name = shortKey(shown(tile.key), 8);
-  const { before, main, after } = valuesOf(tile);
+  const values = valuesOf(tile);
+  const { main } = values;
+  // A heading that is too long even in the smallest type keeps only the key and its current value.
+  const least =
+    codeWidth(name, 14) + textWidth(` ${values.before}${main}${values.after}`, 12, true);
+  const { before, after } = least <= inner ? values : { before: '', after: '' };
   const width =
     codeWidth(name, 0.7) + textWidth(` ${main}`, 1, true) + textWidth(before + after, 0.72, true);
   const largest = Math.min((height - 12) / 1.2 - 2 * size, (inner - 20) / width);
