@@ -66,7 +66,7 @@ test('the first split shows the Region’s size, the split key, and who knows of
     { id: 'read', do: ['get abe'], until: 'ops().every(o => o.ended)', say: 'c1 has read.' },
   ];
   const after = await pictures({ ...firstSplit, script }, clusterPictureOf);
-  expect(after('too-large').ranges).toMatchObject([{ size: { count: 30, limit: 24 } }]);
+  expect(after('too-large').ranges).toMatchObject([{ fill: { count: 30, limit: 24 } }]);
   const cuts = (step: string) => after(step).tiles.filter(({ isAfterSplit }) => isAfterSplit);
   expect(['one', 'too-large', 'first-cut'].map(cuts)).toMatchObject([[], [{ key: 'dee' }], []]);
   expect([after('first-cut').cards.length, after('all-cut').cards.length]).toEqual([4, 6]);
