@@ -70,7 +70,7 @@ export function PrintedFace(props: Props): ReactNode {
   const { main } = values;
   // A heading that is too long even in the smallest type keeps only the key and its current value.
   const least =
-    codeWidth(name, 14) + textWidth(` ${values.before}${main}${values.after}`, 12, true);
+    codeWidth(name, 14) + textWidth(` ${values.before}${main}${values.after}`, 14, true);
   const { before, after } = least <= inner ? values : { before: '', after: '' };
   const width =
     codeWidth(name, 0.7) + textWidth(` ${main}`, 1, true) + textWidth(before + after, 0.72, true);
