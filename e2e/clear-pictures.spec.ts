@@ -50,7 +50,7 @@ test('buttons, names and notes do not overlap the picture’s lines', async ({ p
   await open(page, 'majorities-closing', 2);
   await expectApart(page, '.step-target button', '.grid-tear, .wire');
   await open(page, 'regions-closing', 3);
-  await expectInside(page, '.design-picture .region-name', '.design-picture .store-frame');
+  await expectApart(page, '.design-picture .column-title', '.design-picture .store-frame');
   await open(page, 'txn-timestamps', 7);
   await expectApart(page, '.keys-stays', '.keys-read-line');
   const [line] = await boxesOf(page, '.keys-read-line');

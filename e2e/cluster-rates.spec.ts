@@ -71,7 +71,7 @@ test('cards stay in place when messages reappear, and respond to the usual gestu
   await run(page, 'config set leader-schedule-limit 0', 'config set hot-region-schedule-limit 0');
   await run(page, 'split-at-leader r1 dan gus joe max sam', 'load traffic 200/s', 'wait 4s');
   await expect(card(page, 's3')).toContainText('ServerIsBusy');
-  await expect(page.locator('.store-bar[data-of=s3]')).toHaveText('100%');
+  await expect(page.locator('.store-bar[data-of=s3]')).toHaveAccessibleName(/^S3: 100% busy/);
   await expect(page.locator('.store-queue[data-of=s3]')).toHaveText(/^\d+ wait$/);
   const cell = (store: string) => page.locator(`[data-cell="${store} 1"]`);
   const messages = page.locator('.flight-mark');
