@@ -128,7 +128,9 @@ test('a click reaches the pressed element, even if the picture moves before the 
   await expect(story(page)).toContainText('You killed S4');
 });
 
-test('heartbeats move without changing any other part of the picture', async ({ page }) => {
+test('heartbeats and rims move without changing any other part of the picture', async ({
+  page,
+}) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   await runAll(page, [...ACCOUNTS, 'speed 20ms', 'run']);
   await page.waitForFunction(
@@ -138,7 +140,9 @@ test('heartbeats move without changing any other part of the picture', async ({ 
   const changes = await page.locator('.cluster-picture').evaluateHandle((picture) => {
     const parents = new Set<string | undefined>();
     new MutationObserver((records) => {
-      for (const { target } of records) parents.add(target.parentElement?.className);
+      for (const { target } of records)
+        if (!(target instanceof Element && target.matches('.rim')))
+          parents.add(target.parentElement?.className);
     }).observe(picture, { subtree: true, childList: true, attributes: true, characterData: true });
     return parents;
   });

@@ -155,7 +155,9 @@ function dataWidth(plan: PicturePlan, free: number, height: number): number {
   if (plan.detail === 'plain' || plan.topic === 'locks') return free - Math.min(150, free * 0.2);
   const tileWidth = tileWidthOf(plan, height);
   const share = plan.favorsKeys ? 0.55 : 0.42;
-  return clamp(1, Math.floor((free * share) / tileWidth), 5) * tileWidth;
+  // A new cluster has three keys, which all get a tile if that leaves the log three named cells.
+  const fewest = free - 3 * tileWidth >= 224 ? 3 : 1;
+  return clamp(fewest, Math.floor((free * share) / tileWidth), 5) * tileWidth;
 }
 
 function inLine(plan: PicturePlan, { width, height }: Size): Inside {
@@ -242,8 +244,11 @@ export function cardSpace(plan: PicturePlan, startKey: Bytes): CardSpace {
   const { data } = inside;
   // Beside a transaction's keys the others shrink, so a line of them holds as many tiles as usual.
   const hasBystanders = plan.topic === undefined && data.width >= 240;
+  // Two narrow tiles say more than one wide tile, unless they have locks to describe.
+  const wantsTwo =
+    size === 'stacked' && !plan.favorsKeys && data.height >= LOW_TILE && data.width < 180;
   const tileWidth =
-    size === 'marks' && plan.topic !== 'sizes'
+    (size === 'marks' || wantsTwo) && plan.topic !== 'sizes'
       ? 64
       : tileWidthOf(hasBystanders ? { ...plan, favorsKeys: false } : plan, data.height);
   const lineHeight = plan.topic === 'sizes' ? SMALL_TILE.height : plan.favorsKeys ? 68 : 45;
