@@ -147,7 +147,8 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
   if (members.length === 0) {
     const isChip = box.width < CHIP_BELOW;
     // Routine activity is not worth an ellipsis.
-    const brief = tone === 'plain' ? fitting([doing, t('planner')], 13.5, box.width - 48) : doing;
+    const brief =
+      tone === 'plain' ? fitting([doing, t('planner'), ''], 13.5, box.width - 48) : doing;
     const hasLines = !isChip && !isOneLine(box);
     return (
       <StoreCard
