@@ -155,7 +155,7 @@ function RowHead(props: ShapeProps & { readonly label: StoreCaption }): ReactNod
       className="row-head"
       data-upright={(isUpright && hasSwitch) || undefined}
       data-low={row.height < 48 || undefined}
-      data-bar={hasBar || undefined}
+      data-bar={(hasBar && shown === null) || undefined}
       data-status={status}
     >
       <StoreHead {...label} remark={shown} style={styleOf(box)} />

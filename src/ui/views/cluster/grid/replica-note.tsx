@@ -85,18 +85,19 @@ export function ReplicaNote(props: CardProps & { readonly space: CardSpace }): R
       data-wraps={wraps || undefined}
       data-names={namesOf(card.rates !== undefined && Boolean(isServing) && 'mark:rate')}
     >
-      {note && (
-        <span data-kind={note.kind} data-tone={note.tone} style={{ fontSize: size }}>
-          {note.kind === 'lock' && <Icon name="lock" />}
-          {text}
-        </span>
-      )}
+      {/* The countdown comes first, so that a style can hide what follows it. It is drawn last. */}
       {hasTimer && (
         <Timer
           card={card}
           showsAlways={hasNumbers && place === 'below'}
           room={note?.kind === 'note' ? room - textWidth(text, size, true) - 12 : room}
         />
+      )}
+      {note && (
+        <span data-kind={note.kind} data-tone={note.tone} style={{ fontSize: size }}>
+          {note.kind === 'lock' && <Icon name="lock" />}
+          {text}
+        </span>
       )}
     </p>
   );
