@@ -1,5 +1,6 @@
 // The words on a replica's card in the cluster picture: its role, and notes on whatever is unusual about it.
 
+import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
@@ -22,9 +23,9 @@ import { roleOf } from '../../topics/raft/replica-status.ts';
 import { roleLabel } from '../../topics/raft/replica-words.ts';
 import { LAG_ALARM_THRESHOLD } from '../../topics/status/alarms.ts';
 import type { CardDetail } from './parts.ts';
-import { entryLabel } from './entry-label.ts';
+import { clipBytes, entryLabel } from './entry-label.ts';
 import { leavingStore } from './remarks.ts';
-import { isListComplete } from './replica-keys.ts';
+import { isListComplete, replicaKey } from './replica-keys.ts';
 import { FRESH_FOR } from './store-keys.ts';
 
 /** The label for a replica's role. An uninitialized replica does not know its role, so use the Region's peers. */
@@ -119,6 +120,13 @@ export function gapWordings(world: World, replica: Replica): string[] {
     t('It needs entry {next}, but the leader’s log begins at {first}.', { next, first }),
     t('needs a snapshot'),
   ];
+}
+
+export function changeWords(world: World, replica: Replica, locked: readonly Bytes[]): string {
+  const [key] = locked;
+  if (key === undefined || locked.length > 1) return '';
+  const { value, next } = replicaKey(world, replica, { space: 'txn', key }, world.at);
+  return value === null || !next ? '' : `${clipBytes(value)}→${clipBytes(next)}`;
 }
 
 export function emptyWords(

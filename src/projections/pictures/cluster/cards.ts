@@ -30,6 +30,7 @@ import { txnLabel } from '../../topics/transactions/txn-words.ts';
 import { type WriteOutcome, writeOutcomeOf } from './write-outcome.ts';
 import type { CardDetail, ReplicaKey, ListedKey, Remark, TileCaption } from './parts.ts';
 import {
+  changeWords,
   emptyWords,
   entriesBehind,
   gapWordings,
@@ -85,6 +86,8 @@ export interface CardModel extends Bounds {
   readonly numbers: readonly string[];
   /** The keys that are locked on this replica, whether or not they have tiles. */
   readonly lockedKeys: readonly Bytes[];
+  /** If one key is locked, its value and the one that waits, as in `100→70`. Otherwise it is empty. */
+  readonly lockedChange: string;
   readonly isFrozen: boolean;
   /** The text to show if the card has no tiles. */
   readonly instead: string;
@@ -328,6 +331,7 @@ function cardBaseOf(
   const log = hidesDoom ? fullLog.map((cell) => ({ ...cell, isDoomed: false })) : fullLog;
   const doomedLabel = log.find(({ isDoomed }) => isDoomed)?.label;
   const snapshotProgress = installing === null ? arriving && arriving.chunk / arriving.chunks : 1;
+  const lockedKeys = initialized && described !== null ? lockedKeysOn(world, store, described) : [];
   const hasNotes = initialized && !isGone && !isBare;
   return {
     store,
@@ -339,7 +343,8 @@ function cardBaseOf(
     behind: hasNotes ? entriesBehind(world, replica, group) : 0,
     notes: hasNotes ? notesOf(world, replica, group, { detail, doomedLabel }) : [],
     numbers: initialized ? numbersOf(replica, isUp) : [],
-    lockedKeys: initialized && described !== null ? lockedKeysOn(world, store, described) : [],
+    lockedKeys,
+    lockedChange: changeWords(world, replica, lockedKeys),
     isFrozen: isUp && replica.mergingInto !== undefined,
     instead: emptyWords(world, replica, isUp && snapshotProgress === 1),
     snapshotFrom: isUp && snapshotProgress === 1 ? (sender?.store ?? null) : null,

@@ -118,6 +118,8 @@ function appendStyle(world: World, flight: Flight, { entries }: RaftCoreMessage)
   if (isSetupEntry(world, flight.region ?? 0, entry)) return styleOf(setupLabel());
   const content = shownContent(entry.content);
   if (content.type === 'put') return pairStyle(content);
+  if (content.type === 'empty')
+    return styleOf(t('Term {term} begins', { term: entry.term }), 'replication');
   const locks = content.type === 'txn' && (content.does === 'prewrite' || content.does === 'lock');
   return styleOf(entryLabel(content), locks ? 'lock' : 'replication');
 }

@@ -23,6 +23,8 @@ export const LEAST_WIDTH = { disc: 29, marks: 84, keysOnly: 100, wide: 240, line
 export const ROW_INSET = 2;
 /** A card that is at least this tall has its role written below its disc. */
 const TALL = 74;
+/** A card that is at least this tall has room for its log above its tiles. */
+const STACKABLE = 68;
 const MARK_WIDTH = 13;
 /** A log cell that is at least this tall has two lines. */
 export const TWO_LINE_CELL = 32;
@@ -133,14 +135,15 @@ function tallHead({ topic, width }: PicturePlan, height: number): Pick<Inside, '
 function stacked(plan: PicturePlan, { width, height }: Size): Inside {
   const { head, disc } = tallHead(plan, height);
   const body = { x: head.width + 7, width: width - head.width - 14 };
-  const isLogNamed = !plan.favorsKeys && height >= 82;
+  const isLogNamed = !plan.favorsKeys;
   const isTall = isLogNamed && height >= 116;
-  const logHeight = plan.topic === 'sizes' ? 0 : isTall ? 40 : isLogNamed ? 25 : 9;
-  const y = logHeight === 0 ? 6 : logHeight + (isLogNamed ? 13 : 9);
+  const margin = isLogNamed && height >= 82 ? 7 : 5;
+  const logHeight = plan.topic === 'sizes' ? 0 : isTall ? 40 : isLogNamed ? 18 + margin : 9;
+  const y = logHeight === 0 ? 6 : logHeight + 2 * margin - 1;
   return {
     head,
     disc,
-    log: logHeight === 0 ? NOWHERE : { ...body, y: isLogNamed ? 7 : 5, height: logHeight },
+    log: logHeight === 0 ? NOWHERE : { ...body, y: margin, height: logHeight },
     cellWidth: isTall ? 68 : isLogNamed ? 86 : MARK_WIDTH,
     isLogNamed,
     note: { ...body, kind: 'tag', y: height - 7, height: 18 },
@@ -221,7 +224,7 @@ function sizeOf(plan: PicturePlan, width: number, height: number): CardSize {
   if (width < LEAST_WIDTH.marks) return 'disc';
   if (width < LEAST_WIDTH.wide) return 'marks';
   if (!hasTiles(plan)) return width < 360 ? 'marks' : 'line';
-  return width < LEAST_WIDTH.line && height >= TALL ? 'stacked' : 'line';
+  return width < LEAST_WIDTH.line && height >= STACKABLE ? 'stacked' : 'line';
 }
 
 const INSIDES = { line: inLine, stacked, marks: withMarks };

@@ -19,19 +19,22 @@ import {
 import { labelWidth } from '../layout/routes.ts';
 import { LEAST_WIDTH } from './card-space.ts';
 import { columnWidths, NO_COLUMNS, type WantedColumns } from './column-widths.ts';
-import { fitsInOneLine, planStrip, STRIP } from './strip-layout.ts';
+import { actorsBySide, fitsInOneLine, planStrip, STRIP } from './strip-layout.ts';
 
 /** The height of a column's head: its name, its meter, and its state or the indexes of its log. */
 export const COLUMN_HEAD = 54;
 /** The width for a store's name and power switch. Under traffic, its queue follows. */
 export const NAME_WIDTH = { usual: 104, phone: 88, upright: 46 };
-const QUEUE_WIDTH = { usual: 96, phone: 36 };
+const QUEUE_WIDTH = { usual: 106, phone: 36 };
 /** The height of the note on simulated costs, below the stores. */
 export const COST_NOTE = 20;
 export const ROW = { lowest: 33, touchable: 44, upright: 88, highest: 136, withTopic: 190 };
 /** Under traffic a card has no tiles, so its row can be lower. */
 const LOWEST_WITH_TRAFFIC = 30;
-const TEAR = 14;
+/** The gap above a zone's or a side's caption. */
+export const GROUP_GAP = { zone: 14, side: 20 };
+/** The width of a side's caption, and the height of its line, if the side's clients and PD are beside it. */
+const SIDE_HEAD = { caption: 430, height: STRIP.oneLine + 10 };
 
 export interface GridOptions {
   readonly ranges?: readonly PictureRange[];
@@ -55,14 +58,17 @@ function linkMargin({ faults, heads }: Overview, narrow: boolean): number {
 }
 
 /** The height that the captions of zones or sides take, with the gaps between them. */
-const groupsHeight = ({ groups, groupedBy }: Overview): number =>
-  groupedBy === 'nothing' ? 0 : groups.length * (CAPTION + TEAR) - TEAR + 4;
+const groupsHeight = ({ groups, groupedBy }: Overview, caption = CAPTION): number =>
+  groupedBy === 'nothing'
+    ? 0
+    : groups.length * caption + (groups.length - 1) * GROUP_GAP[groupedBy] + 4;
 
 function stripOf(overview: Overview, size: LayoutSpace, x: number, right: number): ActorsPlan {
   const area = { x, y: 6, width: right - x };
   const stores = overview.heads.length;
   const free = size.height - STRIP.twoLines - 100 - groupsHeight(overview);
-  const isCramped = !fitsInOneLine(overview, area.width) && free >= stores * 54;
+  const isCramped =
+    !fitsInOneLine(overview, area.width) && free >= stores * (isNarrow(size.width) ? 54 : 48);
   const narrow = isNarrow(size.width);
   const hasTwoLines = isCramped || free >= stores * (narrow ? ROW.upright : ROW.highest + 20);
   // A card's button lies inside its border.
@@ -99,11 +105,17 @@ export function planGrid(
   const left = linkMargin(overview, narrow);
   const right = size.width - (narrow ? 4 : 16);
   const stripLeft = size.hasCorner ? 24 + NAME_WIDTH.usual + 8 : narrow ? 6 : 24;
+  // A partition puts each client beside its own side's caption, so that it is plain what the client can reach.
+  const sideWidth = right - left - SIDE_HEAD.caption;
+  const sides = traffic || sideWidth < 320 ? null : actorsBySide(overview, sideWidth);
+  const caption = sides === null ? CAPTION : SIDE_HEAD.height;
   const actors =
-    options.planActors?.(overview, size) ?? stripOf(overview, size, stripLeft, right - 2);
+    sides === null
+      ? (options.planActors?.(overview, size) ?? stripOf(overview, size, stripLeft, right - 2))
+      : { boxes: [], bottom: 6 };
   // A note may lie on the border of the last row's cards.
   const footer = traffic?.cost ? COST_NOTE + 4 : 10;
-  const fixed = actors.bottom + COLUMN_HEAD + groupsHeight(overview) + footer;
+  const fixed = actors.bottom + COLUMN_HEAD + groupsHeight(overview, caption) + footer;
   // The lane gives up its height to the rows once they would not fit otherwise.
   const fullLane = actors.boxes.length === 0 ? 0 : LABEL_HEIGHT + 4;
   const leastLane = narrow && groupedBy === 'zone' ? 2 : 12;
@@ -128,9 +140,13 @@ export function planGrid(
   let y = top + COLUMN_HEAD;
   groups.forEach(({ stores }, i) => {
     if (groupedBy !== 'nothing') {
-      y += i > 0 ? TEAR : 4;
-      boxes.set(idOf.group(i), { x: left, y, width: right - left, height: CAPTION });
-      y += CAPTION;
+      y += i > 0 ? GROUP_GAP[groupedBy] : 4;
+      const side = sides?.[i];
+      const line = { x: left, y, width: right - left, height: side ? STRIP.oneLine : CAPTION };
+      boxes.set(idOf.group(i), side ? { ...line, width: SIDE_HEAD.caption } : line);
+      const area = { ...line, x: right - sideWidth, width: sideWidth };
+      for (const [id, box] of side ? planStrip(side, area).boxes : []) boxes.set(id, box);
+      y += caption;
     }
     stores.forEach((store, k) => {
       y += k > 0 ? gap : 0;

@@ -13,10 +13,13 @@ import { boxIn, idOf } from '../layout/layout.ts';
 import { WAIT_TONES, type DrawnCluster, type PictureLine } from '../layout/lines.ts';
 import { steppedPath, topOf } from '../layout/routes.ts';
 import { cardSpace, ROW_INSET } from './card-space.ts';
-import { dropOf } from './grid-routes.ts';
+import { dropOf, laneBelow } from './grid-routes.ts';
+
+const MOVE = { tone: 'replication', mark: 'move', isDashed: false } as const;
 
 export const gridLines = (drawn: DrawnCluster): PictureLine[] => [
   ...waitLines(drawn),
+  ...snapshotLines(drawn),
   ...moveLines(drawn),
   ...callLines(drawn),
   ...groupLines(drawn),
@@ -24,7 +27,7 @@ export const gridLines = (drawn: DrawnCluster): PictureLine[] => [
 
 /**
  * Joins each Region's replicas: by the arcs on which its leader's heartbeats travel if there is room for them, and else by
- * a straight line. A line is solid between running replicas that no partition separates, and dashed otherwise.
+ * a straight line. A line to a store that is down is dashed, and none crosses a partition.
  */
 function groupLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
   const { plan, boxes, ranges, cards } = layout;
@@ -41,9 +44,11 @@ function groupLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
     );
     const line = (a: CardModel, b: CardModel, lane: Lane | null): PictureLine | [] => {
       const isJoined = sides.some((side) => side.includes(a.store) && side.includes(b.store));
-      const isDashed = !isJoined || a.status === 'down' || b.status === 'down';
+      const isDashed = a.status === 'down' || b.status === 'down';
       const id = `${startKey} ${a.store} ${b.store}`;
-      return lane === null ? [] : { id, lane, tone: 'plain', mark: 'thread', isDashed };
+      return lane === null || !isJoined
+        ? []
+        : { id, lane, tone: 'plain', mark: 'thread', isDashed };
     };
     const leaders = gutter > 0 ? members.filter(({ status }) => status === 'leader') : [];
     if (leaders.length === 0)
@@ -54,37 +59,31 @@ function groupLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
   });
 }
 
-/** The arrows for snapshots and replica moves. They share a path, so a snapshot in transit replaces the move's arrow. */
-function moveLines({
-  overview,
-  layout: { plan, ranges, cards },
-  routes,
-}: DrawnCluster): PictureLine[] {
-  const snapshots = cards.flatMap(({ snapshotFrom: from, store: to, region }) =>
-    from ? { region, from, to, words: t('Snapshot from {store}', { store: nodeName(from) }) } : [],
-  );
-  const moves = ranges.flatMap(({ region }) => {
-    const move = overview.moves?.findLast((it) => it.region === region);
-    if (!move || cards.some((it) => it.region === region && it.received !== null)) return [];
-    return {
-      ...move,
-      words: t('{to} replaces {from}', { to: nodeName(move.to), from: nodeName(move.from) }),
-    };
+/** The arrow from a snapshot's sender, which stays while the snapshot is installed. */
+const snapshotLines = ({ layout: { cards }, routes }: DrawnCluster): PictureLine[] =>
+  cards.flatMap(({ snapshotFrom: from, store, region }): PictureLine | [] => {
+    const lane = from && routes.between(from, store, region);
+    if (!from || !lane) return [];
+    const words = t('Snapshot from {store}', { store: nodeName(from) });
+    return { id: `snapshot/${store}/${region}`, lane, words, ...MOVE };
   });
-  return [...snapshots, ...moves].flatMap(({ region, from, to, words }, i): PictureLine | [] => {
-    const lane = routes.between(from, to, region);
-    if (lane === null) return [];
-    const line = {
-      id: `move/${i}`,
-      lane,
-      tone: 'replication',
-      mark: 'move',
-      isDashed: false,
-    } as const;
-    // In a narrow column, the arrow runs along the edge to pass the other replicas, and the head names the move.
-    if (lane.length > 2) return { ...line, words };
-    const { x } = cardSpace(plan, ranges.findLast((it) => it.region === region)?.startKey ?? '');
-    return { ...line, lane: lane.map(({ y }) => ({ x, y })) };
+
+/** The arrows of replica moves. They run on the right of their columns, because the data does not come along them. */
+function moveLines({ overview, layout: { plan, boxes, ranges } }: DrawnCluster): PictureLine[] {
+  return ranges.flatMap(({ region, startKey }): PictureLine | [] => {
+    const move = overview.moves?.findLast((it) => it.region === region);
+    if (!move || !boxes.has(move.from) || !boxes.has(move.to)) return [];
+    const space = cardSpace(plan, startKey);
+    const edge = space.x + space.width - (space.size === 'disc' ? space.disc.x : 0);
+    const x = dropOf(space) + (space.gutter > 0 ? 4 : 0);
+    const [from = 0, to = 0] = [move.from, move.to].map((it) => centreOf(boxIn(boxes, it)).y);
+    const lane = [
+      { x: edge, y: from },
+      { x, y: from },
+      { x, y: to },
+      { x: edge - 1, y: to },
+    ];
+    return { id: `move/${startKey}`, lane, ...MOVE };
   });
 }
 
@@ -115,7 +114,7 @@ function waitLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
       const tile = lock && boxes.get(idOf.tile(node, boundOf('txn', lock.key)));
       const range = ranges.findLast((it) => it.region === lock?.region);
       if (tile === undefined || range === undefined) {
-        const lane = [from, { x: from.x, y: plan.laneY }, ...usual.slice(2)];
+        const lane = [from, { x: from.x, y: laneBelow(plan, client.node) }, ...usual.slice(2)];
         return { ...look, lane, isDashed: kind === 'no-answer' };
       }
       // Offset the lock owner's and the waiter's lines, so that they run side by side.
@@ -123,7 +122,11 @@ function waitLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
       const x = dropOf(cardSpace(plan, range.startKey)) + 2 * side;
       const y = boxIn(boxes, node).y + side;
       const end = { x: topOf(tile).x + 10 * side, y: tile.y };
-      const lane = [...steppedPath(from, plan.laneY, { x, y }), { x: end.x, y }, end];
+      const lane = [
+        ...steppedPath(from, laneBelow(plan, client.node), { x, y }),
+        { x: end.x, y },
+        end,
+      ];
       return { ...look, lane, isDashed: false };
     }),
   );

@@ -4,7 +4,7 @@
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { centreOf, type Box, type Point } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
-import { boxIn, clamp, idOf, type Layout } from '../layout/layout.ts';
+import { boxIn, clamp, idOf, type Layout, type PicturePlan } from '../layout/layout.ts';
 import { bottomOf, curveThrough, routesAlong, steppedPath, type Routes } from '../layout/routes.ts';
 import { cardSpace, ROW_INSET, type CardSpace } from './card-space.ts';
 import { COLUMN_HEAD } from './grid-layout.ts';
@@ -22,16 +22,26 @@ function arc(from: Point, to: Point, room: number, rowsApart: number): Lane {
 export const dropOf = ({ x, width, size }: CardSpace): number =>
   x + width + (size === 'disc' ? 1.5 : 4.5);
 
+/** The height at which a client's or PD's lines run. Beside a side's caption, that is just below its card. */
+export function laneBelow({ boxes, laneY }: PicturePlan, actor: NodeId): number {
+  const { y, height } = boxIn(boxes, actor);
+  return y > laneY ? y + height + 5 : laneY;
+}
+
 export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
-  const { stores, laneY, storeHead } = plan;
+  const { stores, storeHead } = plan;
   const isStore = (node: NodeId): boolean => stores.includes(node);
   const rowsApart = (a: NodeId, b: NodeId): number =>
     Math.abs(stores.indexOf(a) - stores.indexOf(b));
 
   /** The path between an actor and a store, which leaves the lane at `x` and ends at `end`. */
   function fromAbove(from: NodeId, to: NodeId, x: number, end: Point): Lane {
-    const start = bottomOf(boxIn(boxes, isStore(from) ? to : from));
-    const lane = [...steppedPath(start, laneY, { x, y: end.y }), end];
+    const actor = isStore(from) ? to : from;
+    const card = boxIn(boxes, actor);
+    // The card of the client that sends the traffic spans the picture, so its lines drop straight from it.
+    const isAbove = plan.topic === 'load' && x > card.x && x <= card.x + card.width;
+    const start = { ...bottomOf(card), ...(isAbove && { x }) };
+    const lane = [...steppedPath(start, laneBelow(plan, actor), { x, y: end.y }), end];
     return isStore(from) ? lane.toReversed() : lane;
   }
 
@@ -39,7 +49,8 @@ export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
     const a = boxes.get(from);
     const b = boxes.get(to);
     if (a === undefined || b === undefined) return null;
-    if (!isStore(from) && !isStore(to)) return steppedPath(bottomOf(a), laneY, bottomOf(b));
+    if (!isStore(from) && !isStore(to))
+      return steppedPath(bottomOf(a), laneBelow(plan, from), bottomOf(b));
     const edge = (row: Box): Point => ({ x: row.x, y: centreOf(row).y });
     if (isStore(from) && isStore(to))
       return arc(edge(a), edge(b), Math.min(LINK_ARC, a.x - 4), rowsApart(from, to));

@@ -26,7 +26,7 @@ import { gridLines } from './grid-lines.ts';
 import { gridRoutes } from './grid-routes.ts';
 import { PowerSwitch } from './power-switch.tsx';
 import { ReplicaCard } from './replica-card.tsx';
-import { MoveEnds } from './replica-moves.tsx';
+import { MoveEnds, moveWordsOf } from './replica-moves.tsx';
 import { Sides } from './sides.tsx';
 import { Stripes } from './stripes.tsx';
 import { Zones } from './zone-frames.tsx';
@@ -67,6 +67,8 @@ function GridStores(props: ShapeProps): ReactNode {
       {...cardPropsOf(props, card)}
       space={cardSpace(plan, card.startKey)}
       logSpace={logSpaceOf(layout, card)}
+      borders={card.parts.slice(1).map(({ range }) => boxIn(boxes, idOf.column(range)).x)}
+      moveWords={options.isBare ? null : moveWordsOf(overview, card)}
       isSelected={ranges.length > 1 && card.store === selectedStore && card.region === focus}
       selectedIndex={selection?.type === 'entry' && card.region === focus ? selection.index : null}
     />

@@ -20,6 +20,9 @@ interface Props extends CardProps {
   readonly space: CardSpace;
   /** The space of the column that has its log, which differs only for a card that spans several. */
   readonly logSpace: CardSpace;
+  /** Where the other stores have already split this card, in the picture's coordinates. */
+  readonly borders: readonly number[];
+  readonly moveWords: string | null;
   readonly isSelected: boolean;
   readonly selectedIndex: number | null;
 }
@@ -67,6 +70,9 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
             {summary}
           </p>
         )}
+        {props.borders.map((x) => (
+          <i key={x} className="replica-border" style={{ left: x - box.x }} />
+        ))}
         {hasCard && <ReplicaNote {...props} />}
       </div>
       <CardTiles {...props} />

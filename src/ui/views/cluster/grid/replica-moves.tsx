@@ -1,8 +1,11 @@
-// Draws an outline where a moving replica was, or where it will be.
+// Marks the two ends of a replica's move: an outline where it was or will be, and words on the cards that are there.
 
 import type { ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
+import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
+import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
+import { nodeName } from '../../../../projections/state/format.ts';
 import { boxIn } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
 import { styleOf } from '../parts/place.ts';
@@ -30,4 +33,11 @@ export function MoveEnds({
       );
     });
   });
+}
+
+/** Says what a moving replica's old card and its new one have to do with each other. */
+export function moveWordsOf({ moves }: Overview, { store, region }: CardModel): string | null {
+  const move = moves?.findLast((it) => it.region === region);
+  if (move?.from === store) return t('moving to {store}', { store: nodeName(move.to) });
+  return move?.to === store ? t('replaces {store}', { store: nodeName(move.from) }) : null;
 }

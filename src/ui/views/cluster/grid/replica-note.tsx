@@ -29,10 +29,21 @@ export function roleWordings({ status, role }: CardModel): string[] {
 export const lockedLabel = ([first = '', ...others]: readonly string[]): string =>
   others.length > 0 ? `${clipBytes(first)} +${others.length}` : clipBytes(first);
 
-function noteOf(card: CardModel, { note, data, size }: CardSpace): Note | null {
+interface Props extends CardProps {
+  readonly space: CardSpace;
+  readonly moveWords: string | null;
+}
+
+function noteOf({ card, space: { note, data, size }, moveWords }: Props): Note | null {
   const { notes, gap, status, lockedKeys, rates = [], amount, behind } = card;
   const role = roleWordings(card);
   const isCaption = note.kind === 'caption';
+  if (moveWords !== null && !asksForVotes(status) && status !== 'down')
+    return {
+      wordings: [moveWords, ...notes.slice(0, 1), ...role, ''],
+      kind: 'note',
+      tone: 'replication',
+    };
   if (notes.length + gap.length > 0) {
     const isCandidate = asksForVotes(status);
     const first = notes.slice(0, 1);
@@ -53,7 +64,11 @@ function noteOf(card: CardModel, { note, data, size }: CardSpace): Note | null {
   if (status === 'empty' && note.kind === 'tag' && size === 'line')
     return { wordings: role, kind: 'note', tone: 'replication' };
   if (lockedKeys.length > 0 && data.width === 0)
-    return { wordings: [lockedLabel(lockedKeys)], kind: 'lock', tone: 'lock' };
+    return {
+      wordings: [`${lockedLabel(lockedKeys)} ${card.lockedChange}`.trim(), lockedLabel(lockedKeys)],
+      kind: 'lock',
+      tone: 'lock',
+    };
   const figures = size === 'marks' && amount ? [amount.words] : rates.filter(Boolean);
   if (figures.length > 0)
     return {
@@ -65,10 +80,10 @@ function noteOf(card: CardModel, { note, data, size }: CardSpace): Note | null {
   return isCaption ? { wordings: [...role, ''], kind: 'role', tone: 'plain' } : null;
 }
 
-export function ReplicaNote(props: CardProps & { readonly space: CardSpace }): ReactNode {
+export function ReplicaNote(props: Props): ReactNode {
   const { card, space, hasTimer, hasNumbers } = props;
   const { kind: place, width, height } = space.note;
-  const note = noteOf(card, space);
+  const note = noteOf(props);
   // A caption beside the disc can wrap onto a second line.
   const wraps = place === 'caption' && height >= 34;
   const room =

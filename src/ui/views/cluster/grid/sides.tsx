@@ -4,28 +4,34 @@ import { range } from 'd3';
 import { Fragment, type ReactNode } from 'react';
 import { fitting, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
+import type { Point } from '../../../drawing/geometry.ts';
 import { hasQuestionAhead, useScene } from '../../../state/lesson/scene-store.ts';
 import { boxIn, idOf } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
 import { pathOf } from '../layout/routes.ts';
 import { styleOf } from '../parts/place.ts';
+import { GROUP_GAP } from './grid-layout.ts';
 
 export function Sides({
   overview: { groups, ranges },
-  layout: { boxes },
+  layout: { plan, boxes },
 }: DrawnCluster): ReactNode {
   // Which side has a majority may be the answer to a lesson's question.
   const isSecret = useScene(hasQuestionAhead) && ranges.length === 1;
+  const row = boxIn(boxes, plan.stores[0] ?? '');
   return groups.map(({ captions, company, ability }, i) => {
     const box = boxIn(boxes, idOf.group(i));
     const own = isSecret ? captions.slice(-1) : captions;
-    const wordings = [...(company ? own.map((words) => `${words} · ${company}`) : []), ...own];
+    const isAlone = box.width === row.width;
+    // Where the clients are drawn beside the caption, it need not name them.
+    const named = company && isAlone ? own.map((words) => `${words} · ${company}`) : [];
+    const wordings = [...named, ...own];
     const words = fitting(wordings, 14, box.width - 8);
     const room = box.width - textWidth(words, 14, true) - 24;
-    const tear = range(box.x, box.x + box.width, 12).map((x, k) => ({
-      x,
-      y: box.y - (k % 2 === 0 ? 10 : 3),
-    }));
+    const middle = box.y - GROUP_GAP.side / 2;
+    const edge = (y: number): Point[] =>
+      range(row.x, row.x + row.width, 12).map((x, k) => ({ x, y: y + (k % 2 === 0 ? 2 : -2) }));
+    const tear = [...edge(middle - 5), ...edge(middle + 5).toReversed()];
     return (
       <Fragment key={i}>
         <p className="group-caption" style={styleOf(box)} title={wordings[0]}>
@@ -35,9 +41,14 @@ export function Sides({
           )}
         </p>
         {i > 0 && (
-          <svg className="cluster-layer" role="img" aria-label={t('Nothing gets across')}>
-            <path className="grid-tear" d={pathOf(tear)} data-mark="tear" />
-          </svg>
+          <>
+            <svg className="cluster-layer" aria-hidden="true">
+              <path className="grid-tear" d={`${pathOf(tear)}Z`} data-mark="tear" />
+            </svg>
+            <p className="tear-label" style={{ left: row.x + row.width / 2, top: middle }}>
+              {t('Nothing gets across')}
+            </p>
+          </>
         )}
       </Fragment>
     );

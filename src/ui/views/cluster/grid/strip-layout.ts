@@ -95,3 +95,22 @@ export function planStrip({ clients, pd }: Overview, area: Box): ActorsPlan {
   });
   return { boxes, bottom: area.y + Math.max(0, lines.length * (height + GAP) - GAP) };
 }
+
+/**
+ * Returns each side's clients and PD during a partition. It is null unless each of them is on exactly one side, and every
+ * side's fit in one line of this width.
+ */
+export function actorsBySide(overview: Overview, width: number): Overview[] | null {
+  const { groups, groupedBy, clients, pd } = overview;
+  const nodes = [...clients, ...(pd === null ? [] : [pd])].map(({ node }) => node);
+  const sidesOf = (node: string): number => groups.filter((it) => it.actors?.includes(node)).length;
+  if (groupedBy !== 'side' || nodes.length === 0 || pd?.members.length) return null;
+  if (nodes.some((node) => sidesOf(node) !== 1)) return null;
+  const sides = groups.map(({ actors = [] }) => ({
+    ...overview,
+    clients: clients.filter(({ node }) => actors.includes(node)),
+    pd: pd !== null && actors.includes(pd.node) ? pd : null,
+  }));
+  const area = { x: 0, y: 0, width, height: STRIP.oneLine };
+  return sides.every((side) => planStrip(side, area).bottom <= area.height) ? sides : null;
+}

@@ -7,7 +7,7 @@ import type { Tone } from '../../../../projections/pictures/cluster/parts.ts';
 import type { Flight } from '../../../../projections/state/messages.ts';
 import type { World } from '../../../../projections/state/world.ts';
 import { messageLabel } from '../../../../projections/topics/network/message-label.ts';
-import type { Micros } from '../../../../tikv/ids.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { centreOf, mix, overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
 import { laneLength, pointOn, progressOf } from '../../../drawing/message-path.ts';
@@ -29,6 +29,22 @@ export const isTick = (flight: Flight): boolean =>
  */
 export const followsEachMessage = ({ shape, topic }: PicturePlan): boolean =>
   shape === 'grid' && topic !== 'load';
+
+/** Whether a store is reporting a split or fetching a timestamp. Its long way to PD would cut across the grid. */
+export function isStoreErrand(
+  { message, from, to, heldAt }: Flight,
+  stores: readonly NodeId[],
+): boolean {
+  const type =
+    message.type === 'pd-request'
+      ? message.call.type
+      : message.type === 'pd-response'
+        ? message.answer.type
+        : '';
+  return (
+    heldAt === null && /^(tso|report-)/.test(type) && stores.some((it) => it === from || it === to)
+  );
+}
 
 interface Message {
   readonly flight: Flight;
@@ -55,10 +71,13 @@ export function messageOf(
   if (lane === null) return null;
   const look = messageStyle(world, flight);
   const tone = flight.doomed === null ? look.tone : 'fault';
-  if (isTick(flight)) return { flight, lane, tone, words: null, clear: [] };
+  const { stores, topic } = layout.plan;
+  // Under traffic, the few labels go to the clients' requests and answers.
+  const isCopy = topic === 'load' && content.type === 'raft' && look.tone === 'replication';
+  if (isTick(flight) || (isCopy && flight.heldAt === null))
+    return { flight, lane, tone, words: null, clear: [] };
   const message = (hasNumbers ? null : look.words) ?? messageLabel(flight.message);
   const words = flight.heldAt === null ? message : t('{message} (held back)', { message });
-  const { stores } = layout.plan;
   const mayCover = followsEachMessage(layout.plan);
   const isBetweenRows = mayCover && stores.includes(from) && stores.includes(to);
   const clear = isBetweenRows ? [] : routes.clearParts(lane, labelWidth(words, true));
@@ -68,9 +87,11 @@ export function messageOf(
   const rows = stores.map((store) => boxIn(layout.boxes, store));
   const [first = 0, last = 0] = [from, to].map((store) => stores.indexOf(store)).toSorted();
   const { startKey = '' } = layout.ranges.findLast((it) => it.region === region) ?? {};
-  // An entry in a wide column does not wait in a gap, because it has only empty cells in its way.
+  // A single entry in a wide column does not wait in a gap, because it has only empty cells in its way.
   const hasFreeWay =
-    index !== undefined && boxIn(layout.boxes, idOf.column(startKey)).width >= WIDE_COLUMN;
+    content.type === 'raft' &&
+    content.message.entries.length === 1 &&
+    boxIn(layout.boxes, idOf.column(startKey)).width >= WIDE_COLUMN;
   const passed = isBetweenRows && !hasFreeWay ? rows.slice(first, last + 1) : [];
   const gaps = pairs(passed, (above, below) => (above.y + above.height + below.y) / 2);
   return { flight, lane, tone, words, clear: [margin, 1 - margin], mayCover, gaps };

@@ -14,7 +14,13 @@ import { useDetached } from '../../../state/selection/detached.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useMessageVisibility } from '../../../state/cluster/message-visibility.ts';
 import type { DrawnCluster, PictureLine } from '../layout/lines.ts';
-import { followsEachMessage, isTick, messageOf, positionsAt } from '../layout/message-places.ts';
+import {
+  followsEachMessage,
+  isStoreErrand,
+  isTick,
+  messageOf,
+  positionsAt,
+} from '../layout/message-places.ts';
 import { pathOf } from '../layout/routes.ts';
 import { Tip } from './line-layer.tsx';
 import { Pill } from './pill.tsx';
@@ -54,9 +60,10 @@ export function MessageLayer(props: Props): ReactNode {
   // CheckLeader and routine reports to PD have no line to follow and would look like specks, so they wait for a tool.
   const hidesReports = isInScene || (isGrid && !hasTool);
   const isHidden = (flight: Flight): boolean =>
-    hidesReports &&
-    (flight.kind.startsWith('pd') || isBackground(flight.message)) &&
-    isTick(flight);
+    (hidesReports &&
+      (flight.kind.startsWith('pd') || isBackground(flight.message)) &&
+      isTick(flight)) ||
+    (isGrid && !hasTool && !isInScene && isStoreErrand(flight, layout.plan.stores));
   const routine = useRef<readonly Flight[]>([]);
   const { flights } = useVisible(NOTHING, (now) => {
     const all = (visibility.messages ? source.world.flights : []).filter(
