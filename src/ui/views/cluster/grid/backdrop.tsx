@@ -79,7 +79,7 @@ export function MarksKey({
       style={styleOf({ x, y, width: plan.storeHead - 4, height: COLUMN_HEAD })}
       aria-hidden="true"
     >
-      {items.filter(Boolean).slice(0, room)}
+      {items.filter(Boolean).slice(0, Math.max(0, room))}
     </p>
   );
 }

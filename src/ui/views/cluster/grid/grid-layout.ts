@@ -34,7 +34,7 @@ const LOWEST_WITH_TRAFFIC = 30;
 /** The gap above a zone's or a side's caption. */
 export const GROUP_GAP = { zone: 14, side: 20 };
 /** The width of a side's caption, and the height of its line, if the side's clients and PD are beside it. */
-const SIDE_HEAD = { caption: 430, height: STRIP.oneLine + 10 };
+const SIDE_HEAD = { caption: 470, height: STRIP.oneLine + 10 };
 
 export interface GridOptions {
   readonly ranges?: readonly PictureRange[];
@@ -107,7 +107,7 @@ export function planGrid(
   const stripLeft = size.hasCorner ? 24 + NAME_WIDTH.usual + 8 : narrow ? 6 : 24;
   // A partition puts each client beside its own side's caption, so that it is plain what the client can reach.
   const sideWidth = right - left - SIDE_HEAD.caption;
-  const sides = traffic || sideWidth < 320 ? null : actorsBySide(overview, sideWidth);
+  const sides = traffic || sideWidth < 300 ? null : actorsBySide(overview, sideWidth);
   const caption = sides === null ? CAPTION : SIDE_HEAD.height;
   const actors =
     sides === null
