@@ -56,7 +56,8 @@ export function engineLogOf(region: RegionId, peer: SavedPeer, images: Images): 
   const isTicking = role !== 'Leader' && promotable && peer.hibernation.state === 'Ordered';
   const { lease } = peer.reads;
   return {
-    term: hasPower ? fields.term : (stored?.hardState.term ?? fields.term),
+    // A replica that a split has just created has no Raft state on disk yet, and would start in its log's initial term.
+    term: hasPower ? fields.term : (stored?.hardState.term ?? truncatedState?.term ?? 0),
     entries: new Map(held.filter(({ index }) => index >= first).map((it) => [it.index, it])),
     first,
     last: Math.max(first - 1, held.at(-1)?.index ?? 0),
