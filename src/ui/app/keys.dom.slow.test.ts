@@ -108,11 +108,12 @@ test('keys choose the view, and the address follows', async () => {
   await page.run('split g', 'wait 1s', 'split p', 'wait 1s');
   for (const [keys, range] of [
     [']', 'before g'],
-    [']', 'g to p'],
+    [']', 'g until p'],
     ['[[', 'before g'],
   ] as const) {
     await page.press(keys);
-    expect(page.text(page.css('main'))).toContain(`keys ${range},`);
+    await page.wait(800, 200);
+    expect(page.texts('.column-keys[aria-expanded=true]')).toEqual([range]);
   }
 });
 

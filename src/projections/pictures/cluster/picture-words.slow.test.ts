@@ -140,7 +140,8 @@ test('an idle cluster is silent, a request keeps its outcome, and a load does no
     'runs a load: append, 5 a second',
     'Waiting less than 1 s (done)',
   ]);
-  expect(await watch(lab, remarks)).toContainEqual(expect.stringMatching(/of 24 keys|hot/));
+  // A Region's size is on its meter, so its remark does not change with each key.
+  expect(await watch(lab, remarks)).toEqual([]);
 });
 
 test('a replica move and store faults each get a remark', async () => {

@@ -50,6 +50,8 @@ const storms = Array.from(
 if (count === undefined) storms.push(['members', 94], ['members', 5044]);
 // With this seed, the only store that has applied a write restarts.
 if (count === undefined) storms.push(['liars', 71399]);
+// With this seed, the store that has applied the most is destroyed.
+if (count === undefined) storms.push(['recovery', 8305]);
 const totals: Record<string, number> = {};
 
 test.each(storms)(

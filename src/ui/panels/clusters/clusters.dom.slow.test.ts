@@ -124,14 +124,14 @@ test('Start over keeps the cluster’s shape and seed, and can be undone', async
 
   await fromMenu(page, /^Start over/);
   expect(cluster(page)).toMatchObject({ seed: 9, stores: 3, clients: 2 });
-  expect(page.text('Stores')).not.toContain('S2, down');
+  expect(page.text(page.css('ul[aria-label=Stores]'))).not.toContain('S2, down');
 
   await page.click('Undo start over');
-  expect(page.text('Stores')).toContain('S2, down');
+  expect(page.text(page.css('ul[aria-label=Stores]'))).toContain('S2, down');
 
   await fromMenu(page, /^Start over/);
   await page.press('{Control>}z{/Control}');
-  expect(page.text('Stores')).toContain('S2, down');
+  expect(page.text(page.css('ul[aria-label=Stores]'))).toContain('S2, down');
 });
 
 test('reloading a screen that hides the user’s cluster adds no further power cuts', async () => {

@@ -117,7 +117,7 @@ test('the speed menu sets the speed, the zoom and the size of a step', async () 
   await page.click(/^One notable event/);
   await page.press('{Escape}');
   await page.click('Go forward one notable event');
-  expect(page.text('Stores')).toContain('S1, candidate');
+  expect(page.text(page.css('ul[aria-label=Stores]'))).toContain('S1, candidate');
 
   page
     .css('.timeline-scrub')

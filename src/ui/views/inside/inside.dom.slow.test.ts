@@ -55,5 +55,5 @@ test('the header chooses the replica, keeps it in the address, and kills or rest
   expect(page.window.location.search).toContain('replica=s3-r1001');
 
   await page.click('Region 1001', { within: page.css('.picture-head') });
-  expect(page.texts('.region-crumb')).toEqual(['Region 1001']);
+  expect(page.texts('.column-keys[aria-expanded=true]')).toEqual(['before f']);
 });
