@@ -105,9 +105,10 @@ test('arrow keys go along a row through its switch, cells and tiles, and up to t
   await page.press('{Enter}');
   expect(attributes(page, '.log-entry[aria-pressed=true]', 'data-index')).toEqual(['7', '7', '7']);
 
-  expect(await focusAfter('ArrowRight ArrowRight ArrowRight')).toEqual([
+  expect(await focusAfter('ArrowRight ArrowRight ArrowRight ArrowRight')).toEqual([
     'entry 8',
     'ann',
+    'bob',
     'Store 2, Region 1005',
   ]);
   await page.press('{Control>}{ArrowDown}{/Control}{Enter}');
@@ -297,7 +298,7 @@ test('each member of PD shows its own state, and can be selected', async () => {
 });
 
 test.for([
-  ['first-split', 5, /Region 1001 new 16 of 24 keys.*Region 1 14 of 24 keys/],
+  ['first-split', 5, /Region 1001 new fullest: 16 of 24 keys.*Region 1 14 of 24 keys/],
   ['txn-async', 1, /ann 100 Commit record start_ts 1 → commit_ts 3/],
 ] as const)('the lesson %s draws the numbers of its topic', async ([scene, step, numbers]) => {
   const page = await openStep(scene, step);

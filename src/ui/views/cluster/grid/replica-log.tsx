@@ -72,7 +72,7 @@ export function ReplicaLog(props: Props): ReactNode {
         return (
           <LogCell
             // Marks keep their elements as the log moves on, because replacing them restyles the whole card.
-            key={isNamed ? index : `place ${i}`}
+            key={isNamed ? index : `place/${i}`}
             style={{ width }}
             title={cellWords(cell)}
             state={isDoomed ? 'undone' : state}
