@@ -6,13 +6,14 @@ import type { LogEntry, Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { entryState, lastIndexOf, type EntryState } from '../../topics/raft/entry-state.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
-import { entryLabel } from './entry-label.ts';
+import { entryLabel, shortEntryLabel } from './entry-label.ts';
 import { overrules } from './write-outcome.ts';
 
 export interface LogCell {
   readonly index: number;
   readonly state: EntryState;
   readonly label: string;
+  readonly shortLabel?: string | undefined;
   /** The entry's term. It is omitted if the replica does not have the entry. */
   readonly term?: number;
   /** Set for the empty entry with which a new leader begins its term. */
@@ -62,6 +63,7 @@ export function cardLog(
       state,
       term,
       label: entryLabel(content),
+      shortLabel: shortEntryLabel(content),
       isDoomed: index > replica.commit && group.some((other) => overrules(other, entry)),
       ...(content.type === 'empty' && { beginsTerm: true }),
       ...(isSetupEntry(world, replica.region, entry) && { isSetup: true }),

@@ -68,6 +68,15 @@ const LABELS: ByType<EntryContent, string, [maxLength: number]> = {
 export const entryLabel = (content: EntryContent, maxLength: number = MAX_KEY): string =>
   byType(LABELS, shownContent(content), maxLength);
 
+const SHORT_LABELS: Readonly<Record<string, () => string>> = {
+  'change-peer': () => t('members (context: a log entry)'),
+  'compact-log': () => t('compact (context: a log entry)'),
+};
+
+/** One word for an entry whose label is too long for a cell of one line, if there is such a word. */
+export const shortEntryLabel = (content: EntryContent): string | undefined =>
+  content.type === 'admin' ? SHORT_LABELS[content.command]?.() : undefined;
+
 export const setupLabel = (): string => t('setup');
 
 export interface EntryDisplay {

@@ -31,12 +31,14 @@ export function useTableKeys(
 ): TableKeys {
   const [stripe, setStripe] = useState<Bytes | null>(null);
   const headOf = (startKey: Bytes | null): HTMLElement | undefined =>
-    allIn(picture.current, '[data-range]').find(({ dataset }) => dataset['range'] === startKey);
+    allIn(picture.current, 'button[data-range]').find(
+      ({ dataset }) => dataset['range'] === startKey,
+    );
   // The head appears only once its column has begun to widen, so wait for it.
   useLayoutEffect(() => {
     if (stripe === null || picture.current === null) return undefined;
     const focus = (): void => {
-      const head = allIn(picture.current, '[data-range]').find(
+      const head = allIn(picture.current, 'button[data-range]').find(
         (it) => it.dataset['range'] === stripe,
       );
       head?.focus();
@@ -65,7 +67,7 @@ export function useTableKeys(
     const sideways = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: cells.length - 1 }[key];
     const rowStep = { ArrowUp: -1, ArrowDown: 1 }[key];
     const ownHead = target.closest('.column-head');
-    const ownRange = allIn(ownHead, '[data-range]')[0]?.dataset['range'];
+    const ownRange = allIn(ownHead, 'button[data-range]')[0]?.dataset['range'];
     const place = ranges.findIndex(({ startKey }) => startKey === ownRange);
     // Home and End go to the first and the last range, even if those are stripes and have no head yet.
     const isInHead = key.startsWith('Arrow') && ownHead?.contains(cells[sideways ?? at] ?? null);

@@ -9,11 +9,19 @@ import type { ShapeProps } from '../parts/picture-shape.ts';
 import { cardSpace } from './card-space.ts';
 import { COLUMN_HEAD, NAME_WIDTH } from './grid-layout.ts';
 
-export function ColumnBands({ layout: { plan, boxes }, remarks, opening }: ShapeProps): ReactNode {
+export function ColumnBands({
+  layout: { plan, boxes, cards },
+  remarks,
+  opening,
+}: ShapeProps): ReactNode {
   const isAlone = plan.ranges.length === 1;
   return plan.ranges.map(({ region, startKey, space: keySpace }, i) => {
     const { kind, tone } = remarks[region] ?? {};
-    const isTinted = !isAlone && (tone === 'fault' || tone === 'election');
+    // A tint behind half of a card that has yet to split would hide that it is one card.
+    const isSpanned = cards.some(
+      (it) => it.status !== 'down' && it.startKey === startKey && it.region !== region,
+    );
+    const isTinted = !isAlone && !isSpanned && (tone === 'fault' || tone === 'election');
     const isPointedAt = opening.pointedAt.includes(region);
     // A dashed border divides the raw keys from the transactional ones.
     const beginsSpace = i > 0 && keySpace !== plan.ranges[i - 1]?.space;
@@ -68,9 +76,12 @@ export function MarksKey({
     ({ behind, startKey }) => behind > 0 && cardSpace(plan, startKey).size === 'disc',
   );
   const items = [
+    ...(overview.traffic?.cost
+      ? [item('serving', t('serving')), item('copying', t('copying'))]
+      : []),
     hasSigns && item('leader', t('leader')),
     hasBadges && item('behind', t('entries behind')),
-    !overview.traffic && item('timer', t('election timer')),
+    !overview.traffic && spaces.length > 0 && item('timer', t('election timer')),
     spaces.some(({ log }) => log.width > 0) && item('commit', t('committed')),
   ];
   return (

@@ -17,6 +17,7 @@ import { COLUMN_HEAD } from './grid-layout.ts';
 import { lockedLabel } from './replica-note.tsx';
 
 interface Callout {
+  readonly startKey: Bytes;
   readonly column: Box;
   readonly words: string;
   readonly tone: Tone;
@@ -42,7 +43,7 @@ function calloutsOf({ layout, remarks }: ShapeProps, fullest: RegionId | null): 
     // A missing voter needs no label, because its store's row already stands out.
     if (remark && remark.tone !== 'plain' && remark.kind !== 'short') {
       const rank = { fault: 0, election: 0, replication: 2, lock: 4, commit: 4 }[remark.tone];
-      found.push({ column, words: remark.words, tone: remark.tone, rank });
+      found.push({ startKey, column, words: remark.words, tone: remark.tone, rank });
     }
     const locked = lockedIn(cards, startKey);
     if (locked.length > 0) {
@@ -50,12 +51,12 @@ function calloutsOf({ layout, remarks }: ShapeProps, fullest: RegionId | null): 
       const [state] = found.splice(0);
       const words = [lockedLabel(locked), ...(state ? [state.words] : [])].join(' · ');
       found.push(
-        { column, words, tone: 'lock', isLock: true, rank: state ? 0 : 1 },
+        { startKey, column, words, tone: 'lock', isLock: true, rank: state ? 0 : 1 },
         ...(state ? [state] : []),
       );
     }
     if (region === fullest)
-      found.push({ column, words: t('fullest'), tone: 'replication', rank: 3 });
+      found.push({ startKey, column, words: t('fullest'), tone: 'replication', rank: 3 });
     return found;
   });
 }
@@ -68,7 +69,7 @@ export function Callouts(props: ShapeProps & { readonly fullest: RegionId | null
     .map((box) => ({ ...box, width: box.width - 10 }));
   const left = boxIn(boxes, plan.stores[0] ?? '').x + plan.storeHead - 6;
   const callouts = calloutsOf(props, props.fullest).toSorted((a, b) => a.rank - b.rank);
-  return callouts.map(({ column, words, tone, isLock }, i) => {
+  return callouts.map(({ startKey, column, words, tone, isLock }, i) => {
     const width = textWidth(words, 12, true) + (isLock ? 22 : 10);
     const center = column.x + column.width / 2;
     // A label may slide sideways, for as long as it still covers its own column.
@@ -88,6 +89,7 @@ export function Callouts(props: ShapeProps & { readonly fullest: RegionId | null
         className="column-callout"
         style={styleOf(box)}
         data-tone={tone}
+        data-range={startKey}
         aria-hidden="true"
       >
         {isLock && <Icon name="lock" />}

@@ -62,7 +62,7 @@ function groupLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
 /** The arrow from a snapshot's sender, which stays while the snapshot is installed. */
 const snapshotLines = ({ layout: { cards }, routes }: DrawnCluster): PictureLine[] =>
   cards.flatMap(({ snapshotFrom: from, store, region }): PictureLine | [] => {
-    const lane = from && routes.between(from, store, region);
+    const lane = from && routes.between(from, store, region, 'data');
     if (!from || !lane) return [];
     const words = t('Snapshot from {store}', { store: nodeName(from) });
     return { id: `snapshot/${store}/${region}`, lane, words, ...MOVE };

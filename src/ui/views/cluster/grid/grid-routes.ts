@@ -59,19 +59,24 @@ export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
     return fromAbove(from, to, x, { x: x - 10, y: row.y + 5 });
   }
 
-  function between(from: NodeId, to: NodeId, region: RegionId | null, index?: number): Lane | null {
+  function between(
+    from: NodeId,
+    to: NodeId,
+    region: RegionId | null,
+    carries?: number | 'data',
+  ): Lane | null {
     if (region === null || (!isStore(from) && !isStore(to))) return link(from, to);
     const range = ranges.findLast((each) => each.region === region);
     if (range === undefined || !boxes.has(from) || !boxes.has(to)) return null;
     const space = cardSpace(plan, range.startKey);
-    const { x, width, gutter, disc, log, cellWidth } = space;
+    const { x, width, gutter, disc, log, data, cellWidth } = space;
     const at = (store: NodeId, left: number, part: Box): Point => ({
       x: left,
       y: boxIn(boxes, store).y + ROW_INSET + centreOf(part).y,
     });
     if (!isStore(from) || !isStore(to))
       return fromAbove(from, to, dropOf(space), at(isStore(from) ? from : to, x + width - 2, disc));
-    const place = range.indexes.indexOf(index ?? -1);
+    const place = range.indexes.findIndex((index) => index === carries);
     const isDown = stores.indexOf(to) > stores.indexOf(from);
     /** A straight path from the edge of one part to the edge of the same part in the other row. */
     const straight = (left: number, part: Box): Lane => {
@@ -83,6 +88,7 @@ export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
         { ...end, y: end.y - half },
       ];
     };
+    if (carries === 'data' && data.width > 0) return straight(x + centreOf(data).x, data);
     if (place >= 0) return straight(x + log.x + (place + 0.5) * cellWidth, log);
     if (gutter === 0) return straight(x + centreOf(disc).x, disc);
     return arc(at(from, x, disc), at(to, x, disc), gutter - 4, rowsApart(from, to));

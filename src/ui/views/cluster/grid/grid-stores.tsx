@@ -28,6 +28,7 @@ import { PowerSwitch } from './power-switch.tsx';
 import { ReplicaCard } from './replica-card.tsx';
 import { MoveEnds, moveWordsOf } from './replica-moves.tsx';
 import { Sides } from './sides.tsx';
+import { borderX, SplitTears } from './split-tears.tsx';
 import { Stripes } from './stripes.tsx';
 import { Zones } from './zone-frames.tsx';
 
@@ -67,7 +68,7 @@ function GridStores(props: ShapeProps): ReactNode {
       {...cardPropsOf(props, card)}
       space={cardSpace(plan, card.startKey)}
       logSpace={logSpaceOf(layout, card)}
-      borders={card.parts.slice(1).map(({ range }) => boxIn(boxes, idOf.column(range)).x)}
+      borders={card.parts.slice(1).map(({ range }) => borderX(plan, range))}
       moveWords={options.isBare ? null : moveWordsOf(overview, card)}
       isSelected={ranges.length > 1 && card.store === selectedStore && card.region === focus}
       selectedIndex={selection?.type === 'entry' && card.region === focus ? selection.index : null}
@@ -116,6 +117,7 @@ function GridStores(props: ShapeProps): ReactNode {
           </div>
         ))}
       </div>
+      <SplitTears {...props} />
       <Callouts {...props} fullest={fullest} />
     </>
   );

@@ -35,6 +35,11 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   const hasArrow =
     size === 'line' && log.width > 0 && data.width > 0 && card.amount?.kind !== 'vote';
   const summary = size === 'marks' && card.amount ? '' : (card.amount?.words ?? card.instead);
+  // A card that has not split yet says so beside the cut, where its second disc will be.
+  const isBesideCut = logSpace.x > space.x && logSpace.head.width > 64 && logSpace.height >= 60;
+  const note = isBesideCut
+    ? ({ ...logSpace.head, kind: 'caption', x: shift + 6, y: 0 } as const)
+    : space.note;
   return (
     <StoreCard
       {...cellOf(props)}
@@ -43,6 +48,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
       aria-colspan={card.parts.length}
       data-size={hasCard || card.parts.length === 1 ? space.size : 'marks'}
       data-crowded
+      data-moving={props.moveWords !== null || undefined}
     >
       <div className="replica-inside">
         <Role {...props} />
@@ -73,7 +79,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
         {props.borders.map((x) => (
           <i key={x} className="replica-border" style={{ left: x - box.x }} />
         ))}
-        {hasCard && <ReplicaNote {...props} />}
+        {hasCard && <ReplicaNote {...props} space={{ ...space, note }} />}
       </div>
       <CardTiles {...props} />
     </StoreCard>

@@ -23,7 +23,7 @@ interface Props {
 }
 
 function linesOf(
-  { state, label, term = 0, beginsTerm, isDisputed }: Cell,
+  { state, label, shortLabel, term = 0, beginsTerm, isDisputed }: Cell,
   isTall: boolean,
 ): string[] {
   if (state === 'compacted') return [t('compacted')];
@@ -31,7 +31,9 @@ function linesOf(
   if (beginsTerm) return isTall ? [termWords, t('begins (context: a term)')] : [termWords];
   if (isDisputed) return isTall ? [label, termWords] : [termWords];
   const space = label.indexOf(' ');
-  return isTall && space > 0 ? [label.slice(0, space), label.slice(space + 1)] : [label];
+  return isTall && space > 0
+    ? [label.slice(0, space), label.slice(space + 1)]
+    : [shortLabel ?? label];
 }
 
 const cellWords = ({ index, label, term, state, isDoomed }: Cell): string =>

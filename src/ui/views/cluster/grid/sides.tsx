@@ -45,7 +45,11 @@ export function Sides({
             <svg className="cluster-layer" aria-hidden="true">
               <path className="grid-tear" d={`${pathOf(tear)}Z`} data-mark="tear" />
             </svg>
-            <p className="tear-label" style={{ left: row.x + row.width / 2, top: middle }}>
+            <p
+              className="tear-label"
+              data-tone="fault"
+              style={{ left: row.x + row.width / 2, top: middle }}
+            >
               {t('Nothing gets across')}
             </p>
           </>

@@ -67,7 +67,7 @@ export function messageOf(
 ): Message | null {
   const { from, to, region, message: content } = flight;
   const index = content.type === 'raft' ? content.message.entries.at(-1)?.index : undefined;
-  const lane = routes.between(from, to, region, index);
+  const lane = routes.between(from, to, region, content.type === 'snapshot-chunk' ? 'data' : index);
   if (lane === null) return null;
   const look = messageStyle(world, flight);
   const tone = flight.doomed === null ? look.tone : 'fault';

@@ -12,13 +12,13 @@ import { clamp, LABEL_HEIGHT, type PicturePlan } from './layout.ts';
 interface Paths {
   /**
    * Returns a message's path, or null if either node or the Region's cards are not drawn. A message that carries the
-   * entry at `index` travels along that index, if the logs show it.
+   * entry at an index travels along that index, if the logs show it, and a snapshot's `data` travels between the keys.
    */
   readonly between: (
     from: NodeId,
     to: NodeId,
     region: RegionId | null,
-    index?: number,
+    carries?: number | 'data',
   ) => Lane | null;
   /** The path of the link itself. In the grid, it is an arc between two stores' names. */
   readonly link: (from: NodeId, to: NodeId) => Lane | null;
@@ -82,9 +82,9 @@ export function routesAlong(
   // Cache the lanes, because every message looks up its path in every frame.
   const lanes = new Map<string, Lane | null>();
   return {
-    between(from, to, region, index) {
-      const key = `${from} ${to} ${region} ${index}`;
-      if (!lanes.has(key)) lanes.set(key, between(from, to, region, index));
+    between(from, to, region, carries) {
+      const key = `${from} ${to} ${region} ${carries}`;
+      if (!lanes.has(key)) lanes.set(key, between(from, to, region, carries));
       return lanes.get(key) ?? null;
     },
     link,

@@ -3,7 +3,7 @@
 
 import { memo, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
-import { fitting } from '../../../../language/text-width.ts';
+import { fitted, fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { KeyWaits } from '../../../../projections/pictures/cluster/traffic-picture.ts';
 import {
@@ -49,6 +49,7 @@ export const Queue = memo(function Queue(props: Props): ReactNode {
   ];
   const keyLabel =
     hasKeyCount && (hasRoomForBoth || !hasCount) ? fitting(keyWordings, 12, box.width) : '';
+  const work = fitted([...props.work, ''], [12, 14], box.width + 6);
   const isLabeled = hasCount || keyLabel !== '';
   const height = box.height - (hasCount && keyLabel !== '' ? 2 : 1) * LINE - 2;
   const pile = pileOf(queued + keyWaits.count, box.width - 4, height);
@@ -102,7 +103,7 @@ export const Queue = memo(function Queue(props: Props): ReactNode {
             </b>
           )}
           {keyLabel !== '' && <b className="key-count">{keyLabel}</b>}
-          {!isLabeled && <small>{fitting([...props.work, ''], 14, box.width)}</small>}
+          {!isLabeled && <small style={{ fontSize: work.size }}>{work.text}</small>}
         </span>
       </TrafficWhy>
     </div>

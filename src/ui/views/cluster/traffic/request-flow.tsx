@@ -5,7 +5,7 @@ import { useRef, type ReactNode } from 'react';
 import { SECOND } from '../../../../tikv/ids.ts';
 import { setChanged } from '../../../drawing/set-changed.ts';
 import { useMotion } from '../../../state/cluster/animation.ts';
-import { boxIn, clamp } from '../layout/layout.ts';
+import { clamp } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
 import { pathOf } from '../layout/routes.ts';
 import { Tip } from '../parts/line-layer.tsx';
@@ -23,12 +23,10 @@ export function RequestFlow(props: DrawnCluster & { readonly isMoving: boolean }
       setChanged(layer.current, 'stroke-dashoffset', ((-SPEED * now) / SECOND).toFixed(0));
   });
   if (!sender) return null;
-  const { y, height } = boxIn(layout.boxes, sender.client);
   const flows = layout.cards.flatMap(({ store, region, startKey }) => {
     const rate = stores[store]?.replicas[region]?.served ?? 0;
-    const [, , top, ...rest] = (rate > 0 && routes.between(sender.client, store, region)) || [];
-    // The clients' card spans the picture, so each line drops straight from it.
-    return top ? { store, startKey, rate, lane: [{ x: top.x, y: y + height }, ...rest] } : [];
+    const lane = rate > 0 ? routes.between(sender.client, store, region) : null;
+    return lane === null ? [] : { store, startKey, rate, lane };
   });
   return (
     <svg ref={layer} className="cluster-layer request-flow" aria-hidden="true">
