@@ -140,7 +140,7 @@ test('on a narrow phone, the card of a store that is down has no clipped words',
   await page.setViewportSize({ width: 360, height: 640 });
   await openBench(page, 3, ['put ann 100', 'wait 1s', 'kill s1', 'wait 3s']);
   await settled(page);
-  await expect(page.locator('.replica-card[data-mark=down]')).toContainText('down');
+  await expect(page.locator('.replica-card[data-mark=down]')).toContainText('1 behind');
   expect(await truncatedTexts(page)).toEqual([]);
 });
 

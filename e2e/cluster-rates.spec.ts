@@ -2,7 +2,7 @@
 // gestures.
 
 import { must } from '../src/base/assert.ts';
-import { selection } from './support/bench.ts';
+import { rangeButton } from './support/bench.ts';
 import { card, fromContextMenu, commands, linesSince } from './support/gestures.ts';
 import { layoutFaults } from './support/layout-faults.ts';
 import { openStopped } from './support/live-page.ts';
@@ -92,7 +92,6 @@ test('cards stay in place when messages reappear, and respond to the usual gestu
   await expect(page.locator('.store-bar')).toHaveCount(2);
   await card(page, 's1').focus();
   for (const key of ['PageDown', 'Home', 'Enter']) await page.keyboard.press(key);
-  await expect(selection(page)).toContainText('Region 1');
-  await page.getByRole('button', { name: 'before dan: open this Region' }).click();
+  await expect(rangeButton(page, 'before dan')).toHaveAttribute('aria-expanded', 'true');
   await expect(page.locator('.key-tile').first()).toBeVisible();
 });

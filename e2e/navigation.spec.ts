@@ -117,7 +117,8 @@ test('the workbench has URLs for its views, Why, What if and the bank', async ({
   await page.keyboard.press('Alt+1');
   await expectAddress(page, `?bench=region${rest}`);
   expect(await entries()).toBe(before);
-  for (const line of ['wait 3s', 'split m', 'wait 3s']) await run(page, line);
+  await complete(page, 'put a 1');
+  for (const line of ['split m', 'wait 3s']) await run(page, line);
   const range = rangeButton(page, 'from m on');
   await range.click();
   await expectAddress(page, `?bench=regions${rest}`);
@@ -125,9 +126,8 @@ test('the workbench has URLs for its views, Why, What if and the bank', async ({
   await page.goBack();
   await expect(range).toHaveAttribute('aria-expanded', 'true');
 
-  await complete(page, 'put a 1');
   await page.locator('body').press('i');
-  await expectAddress(page, `?bench=region&what-if=1${rest}`);
+  await expectAddress(page, `?bench=region&what-if=2${rest}`);
   await page.reload();
   await expect(page.locator('.what-if')).toBeVisible();
   await page.goBack();
