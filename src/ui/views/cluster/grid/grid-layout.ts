@@ -64,7 +64,7 @@ const groupsHeight = ({ groups, groupedBy }: Overview, caption = CAPTION): numbe
     : groups.length * caption + (groups.length - 1) * GROUP_GAP[groupedBy] + 4;
 
 function stripOf(overview: Overview, size: LayoutSpace, x: number, right: number): ActorsPlan {
-  const area = { x, y: 6, width: right - x };
+  const area = { x, y: isNarrow(size.width) ? 2 : 6, width: right - x };
   const stores = overview.heads.length;
   const free = size.height - STRIP.twoLines - 100 - groupsHeight(overview);
   const isCramped =
