@@ -326,7 +326,7 @@ test('a lesson works with a screen reader, and nothing is too small or too wide'
   expect(await unexplained(page)).toEqual([]);
   await page.goto('/?scene=first-split&step=5');
   await waitForStep(page, 5);
-  await expect(page.locator('.column-fill')).toHaveText([/^16 of \d+ keys/, /^14 of \d+ keys/]);
+  await expect(page.locator('.column-fill')).toContainText(['16 of 24 keys', '14 of 24 keys']);
   await expect(page.getByText(/outdated map|in its map/)).toHaveCount(0);
   expect(await smallTexts(page)).toEqual([]);
 });
