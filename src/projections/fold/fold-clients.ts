@@ -24,7 +24,7 @@ import {
 import { hiddenCauseOf } from '../topics/clients/hidden-cause.ts';
 import { unseenBy } from '../topics/clients/other-key-space.ts';
 import { errorsIn } from '../topics/programs/wire.ts';
-import { sharePosition } from './fold-mvcc.ts';
+import { sharePosition } from './plain-write-positions.ts';
 import { endWrite, markWrite } from './fold-timeline.ts';
 import { own, ownClient, ownEntry, type Writable } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';

@@ -13,12 +13,12 @@ import {
   TIMESTAMPS_KEPT,
   VERSIONS_KEPT,
   valueOf,
-  type IssuedTimestamp,
   type KeyVersions,
   type LockRow,
   type WriteRow,
 } from '../state/mvcc.ts';
 import { foldCollected, foldUnlocked } from './fold-transactions.ts';
+import { sharePosition } from './plain-write-positions.ts';
 import { rowByKey } from './keyed-rows.ts';
 import { noteChange, noVersions, ownStored, ownVersions, storeRow } from './stored-rows.ts';
 import { own, type Writable } from '../state/copy-on-write.ts';
@@ -168,23 +168,6 @@ export function foldTimestamps(world: World, event: PdEvent): void {
   for (let i = Math.max(0, count - TIMESTAMPS_KEPT); i < count; i++)
     given.push({ timestamp: timestamp - count + 1 + i, n: before + i + 1, ...taker });
   while (given.length > TIMESTAMPS_KEPT) given.shift();
-}
-
-/** A plain write's timestamp is among this many of the newest, unless the write was held up for very long. */
-const RECENT_TIMESTAMPS = 64;
-
-/** Gives a plain write's commit the position of the timestamp just below it, so that its label is a whole number. */
-export function sharePosition(
-  world: World,
-  isBelow: (issued: IssuedTimestamp) => boolean | undefined,
-): void {
-  const { given } = world.transactions;
-  for (let i = given.length - 1; i >= Math.max(0, given.length - RECENT_TIMESTAMPS); i--) {
-    const issued = given[i]!;
-    if (!isBelow(issued)) continue;
-    own(world, own(world, world, 'transactions'), 'given')[i] = { ...issued, isPlainWrite: true };
-    return;
-  }
 }
 
 /** Forgets the versions on a destroyed disk. */

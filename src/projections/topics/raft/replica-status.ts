@@ -38,9 +38,3 @@ export function detailedStatusOf(world: World, replica: Replica): DetailedStatus
   if (kind === 'down' || kind === 'destroyed') return 'down';
   return kind === 'paused' ? kind : roleOf(replica);
 }
-
-/** How many entries a replica's log is behind the leader's. */
-export const lagOf = (replica: Replica, leader: Replica | null): number =>
-  leader !== null && replica.initialized
-    ? Math.max(0, leader.log.lastIndex - replica.log.lastIndex)
-    : 0;

@@ -171,7 +171,7 @@ export function planGrid(
     shape: 'grid',
     detail,
     topic,
-    favorsKeys: Boolean(isAboutKeys) || detail === 'plain',
+    favorsKeys: isAboutKeys || detail === 'plain',
     isKeysOnly,
     width: size.width,
     height: Math.max(size.height, Math.floor(y + footer)),

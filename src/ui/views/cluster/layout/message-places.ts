@@ -85,7 +85,9 @@ export function messageOf(
   // Stop short of both ends, so that the pill does not hide what it leaves or what it reaches.
   const margin = Math.min(0.4, LABEL_HEIGHT / 2 / laneLength(lane));
   const rows = stores.map((store) => boxIn(layout.boxes, store));
-  const [first = 0, last = 0] = [from, to].map((store) => stores.indexOf(store)).toSorted();
+  const [first = 0, last = 0] = [from, to]
+    .map((store) => stores.indexOf(store))
+    .toSorted((a, b) => a - b);
   const { startKey = '' } = layout.ranges.findLast((it) => it.region === region) ?? {};
   // A single entry in a wide column does not wait in a gap, because it has only empty cells in its way.
   const hasFreeWay =
