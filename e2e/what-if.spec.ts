@@ -1,6 +1,7 @@
 // Tests the “What if” view: rerunning with one command changed, then comparing the runs, playing them side by side, and
 // keeping the new one.
 
+import { overlaps } from '../src/ui/drawing/geometry.ts';
 import { expect, test } from './support/test.ts';
 import { openLoom, openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -127,11 +128,11 @@ test('a tag does not cover the caption of a partition’s side', async ({ page }
   await expect(caption).toBeVisible();
   await expect
     .poll(async () => {
-      const above = await caption.boundingBox();
-      const below = await tag.boundingBox();
-      return above && below && below.y - above.y - above.height;
+      const a = await caption.boundingBox();
+      const b = await tag.boundingBox();
+      return a && b && overlaps(a, b);
     })
-    .toBeGreaterThanOrEqual(0);
+    .toBe(false);
   await shoot(page, 'what-if-partition');
 });
 
