@@ -7,6 +7,7 @@ import type { LogCell as Cell } from '../../../../projections/pictures/cluster/c
 import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
 import { series } from '../../../../projections/state/format.ts';
 import { STATE_WORDS } from '../../../../projections/topics/raft/entry-state-words.ts';
+import { useScreenKind } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { LogCell, LogStrip } from '../../../drawing/log-strip.tsx';
 import { namesOf, styleOf } from '../parts/place.ts';
@@ -52,6 +53,9 @@ const isHeld = (cell: Cell | undefined): boolean =>
 export function ReplicaLog(props: Props): ReactNode {
   const { card, box, cellWidth, isNamed } = props;
   const { store, log, commit } = card;
+  // On a phone, a cell that is too low for a finger leaves the tap to its card.
+  const { phone } = useScreenKind();
+  const canSelect = isNamed && (!phone || box.height >= 44);
   // All the entries that this replica has compacted share one cell, which is as wide as they were.
   const compacted = log.filter(({ state }) => state === 'compacted').length;
   const cells = log.slice(Math.max(0, compacted - 1));
@@ -68,7 +72,7 @@ export function ReplicaLog(props: Props): ReactNode {
       {cells.map((cell, i) => {
         const { index, state, isDoomed } = cell;
         const width = cellWidth * (i === 0 ? Math.max(1, compacted) : 1);
-        const isButton = isNamed && isHeld(cell);
+        const isButton = canSelect && isHeld(cell);
         const lines =
           isNamed && state !== 'missing' ? linesOf(cell, box.height >= TWO_LINE_CELL) : [];
         return (
