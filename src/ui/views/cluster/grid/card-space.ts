@@ -135,7 +135,8 @@ function tallHead({ topic, width }: PicturePlan, height: number): Pick<Inside, '
 function stacked(plan: PicturePlan, { width, height }: Size): Inside {
   const { head, disc } = tallHead(plan, height);
   const body = { x: head.width + 7, width: width - head.width - 14 };
-  const isLogNamed = !plan.favorsKeys;
+  // On a phone, the log shrinks to marks before the tiles get too low for a finger.
+  const isLogNamed = !plan.favorsKeys && (!isNarrow(plan.width) || height >= 88);
   const isTall = isLogNamed && height >= 116;
   const margin = isLogNamed && height >= 82 ? 7 : 5;
   const logHeight = plan.topic === 'sizes' ? 0 : isTall ? 40 : isLogNamed ? 18 + margin : 9;
