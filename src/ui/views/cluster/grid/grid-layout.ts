@@ -118,7 +118,7 @@ export function planGrid(
   const fixed = actors.bottom + COLUMN_HEAD + groupsHeight(overview, caption) + footer;
   // The lane gives up its height to the rows once they would not fit otherwise.
   const fullLane = actors.boxes.length === 0 ? 0 : LABEL_HEIGHT + 4;
-  const leastLane = narrow && groupedBy === 'zone' ? 2 : 12;
+  const leastLane = narrow && (groupedBy === 'zone' || size.height < 240) ? 2 : 12;
   const lane = clamp(
     Math.min(fullLane, leastLane),
     size.height - fixed - heads.length * 44,
