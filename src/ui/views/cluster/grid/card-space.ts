@@ -251,8 +251,15 @@ export function cardSpace(plan: PicturePlan, startKey: Bytes): CardSpace {
   // Two narrow tiles say more than one wide tile, unless they have locks to describe.
   const wantsTwo =
     size === 'stacked' && !plan.favorsKeys && data.height >= LOW_TILE && data.width < 180;
+  // A tall tile can give a pending value a line of its own, so a new cluster's first write need not hide a key.
+  const wantsFour =
+    size === 'line' &&
+    !plan.favorsKeys &&
+    data.height >= 60 &&
+    data.width >= 256 &&
+    data.width < 300;
   const tileWidth =
-    (size === 'marks' || wantsTwo) && plan.topic !== 'sizes'
+    (size === 'marks' || wantsTwo || wantsFour) && plan.topic !== 'sizes'
       ? 64
       : tileWidthOf(hasBystanders ? { ...plan, favorsKeys: false } : plan, data.height);
   const lineHeight = plan.topic === 'sizes' ? SMALL_TILE.height : plan.favorsKeys ? 68 : 45;
