@@ -17,6 +17,8 @@ const BASE_FONT_SIZE = 14;
 const FONT_SIZES = [MIN_FONT_SIZE, 23, 20, 17];
 /** The least width and row height at which the grid's cards still show their logs and keys. */
 const LEAST_GRID = { width: 600, row: 62, rowWithKeys: 78 };
+/** The same for the narrow layout, whose cards name their log entries only in tall rows. */
+const NARROW_GRID = { width: 500, row: 92 };
 
 const BESIDE_TEXT = { x: 428, width: 844 };
 const FULL_WIDTH = { x: 8, width: 1264 };
@@ -69,7 +71,7 @@ function fitsAsGrid(
   { keys = [], favorsLeaders }: PictureOptions,
   traffic: TrafficParts | null,
 ): boolean {
-  const { ranges, heads, topic } = overview;
+  const { ranges, heads, topic, faults } = overview;
   const relevant = keys.flatMap((key) => ranges[rangeAt(ranges, key)]?.startKey ?? []);
   const plan = planGrid(overview, space, {
     wanted: { opened: null, relevant },
@@ -82,10 +84,14 @@ function fitsAsGrid(
   // Two Regions must both have tiles, to show a split, and so must the Region of every account.
   const needTiles = ranges.length <= 2 ? ranges.map(({ startKey }) => startKey) : relevant;
   const hasNoTiles = traffic !== null || topic === 'stores';
+  const row = boxIn(plan.boxes, plan.stores[0] ?? '').height;
+  // A lesson's notes and a fault's label need the width, but a bare Region can trade it for larger type.
+  const isBare = ranges.length === 1 && !topic && space.detail === 'usual' && faults.length === 0;
+  const leastWidth = isBare && row >= NARROW_GRID.row ? NARROW_GRID.width : LEAST_GRID.width;
   return (
-    space.width >= LEAST_GRID.width &&
+    space.width >= leastWidth &&
     plan.height <= space.height &&
-    boxIn(plan.boxes, plan.stores[0] ?? '').height >= leastRow &&
+    row >= leastRow &&
     (hasNoTiles || needTiles.every((startKey) => cardSpace(plan, startKey).perLine > 0))
   );
 }
