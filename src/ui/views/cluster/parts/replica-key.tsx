@@ -36,6 +36,8 @@ interface Props {
 
 /** The size of a pending value relative to the current one. It must match `--size-small`, or the text is clipped. */
 const SMALL_TEXT = 0.8;
+/** The least height of a tile that has a status line below its value. */
+const WITH_NEWS = 60;
 
 /** The name of each state in the legend. */
 const MARKS: Readonly<Record<KeyState, string>> = {
@@ -73,7 +75,9 @@ function UsualFace({ tile, box }: Props): ReactNode {
   const name = shortKey(printable(key) || shown(key), Math.max(3, letters));
   const widthBesideName = inner - codeWidth(name, nameSize) - 6;
   const role = useIsAhead('mark:primary') ? [] : tile.role;
-  const news = tile.news.find((words) => box.height >= 60 && textWidth(words, 14, true) <= inner);
+  const news = tile.news.find(
+    (words) => box.height >= WITH_NEWS && textWidth(words, 14, true) <= inner,
+  );
   const showsOwner = !isFaded && owner !== null && news !== tile.news[0];
   const tags = showsOwner ? [...role.map((words) => `${owner} · ${words}`), ...role, owner] : role;
   // If there is no room for the status line, show the lock's expiry in preference to its role.
@@ -136,9 +140,13 @@ export function ReplicaKey(rawProps: Props): ReactNode {
   const pending = lock && next !== undefined ? `→${nextWords(next)}` : undefined;
   const role = useIsAhead('mark:primary') ? [] : tile.role;
   const isRecord = caption?.kind === 'commit' || caption?.kind === 'rollback';
-  const isLarge = caption
-    ? box.height >= (box.width < 140 ? 46 : 50)
-    : tile.emphasis === 'strong' && box.width >= 170 && box.height >= 64 && tile.instead === null;
+  const isStrong = tile.emphasis === 'strong' && tile.instead === null;
+  // What a locked key counts as explains the bank's total, so a tile with no status line gets small print to say it.
+  const needsPrint = isStrong && tile.isNextRead && box.height < WITH_NEWS && box.width >= 110;
+  const isLarge =
+    caption || needsPrint
+      ? box.height >= (box.width < 140 ? 46 : 50)
+      : isStrong && box.width >= 170 && box.height >= 64;
   const isOpen = lock && tile.outcome !== null;
   const padlock = { isPrimary: lock?.isPrimary, isLogged: tile.isLockLogged, isOpen };
   const faces = use(TopicFaces);

@@ -76,7 +76,10 @@ export function PrintedFace(props: Props): ReactNode {
     codeWidth(name, 0.7) + textWidth(` ${main}`, 1, true) + textWidth(before + after, 0.72, true);
   const largest = Math.min((height - 12) / 1.2 - 2 * size, (inner - 20) / width);
   return (
-    <span className="tile-face" style={{ fontSize: size }}>
+    <span
+      className="tile-face"
+      style={{ fontSize: size, lineHeight: height < 56 ? 1.1 : undefined }}
+    >
       <b style={{ fontSize: Math.floor(clamp(14, largest, 48)) }}>
         <code>{name}</code> {before && <small>{before}</small>}
         {main}
