@@ -37,10 +37,11 @@ async function staysLocked(page: Page): Promise<boolean> {
   return !met;
 }
 
-/** The large values on the leaders' tiles, without the names and small values beside them. */
+/** The large values on the leaders' tiles from left to right, without the names and small values beside them. */
 const balances = (page: Page): Promise<string> =>
   page.locator('.replica-card[data-mark=leader] .key-tile b').evaluateAll((values) =>
     values
+      .toSorted((a, b) => a.getBoundingClientRect().x - b.getBoundingClientRect().x)
       .flatMap((it) => [...it.childNodes].filter((node) => node instanceof Text))
       .flatMap(({ data }) => data.trim() || [])
       .join(' '),

@@ -193,7 +193,7 @@ test('an embedded moment handles every click on its slider, and replays from its
   await expect(playhead).toHaveAttribute('aria-valuetext', 'Now');
   await button(frame, 'Play').click();
   await expect(playhead).toHaveAttribute('aria-valuetext', /^Action 1 of 2/);
-  await expect(store(frame, 's1')).not.toHaveAttribute('data-on', 'down');
+  await expect(store(frame, 's1')).not.toHaveAccessibleName(/down/);
   await playhead.fill('0.98');
   await button(frame, 'Play').click();
   await expect(playhead).toHaveAttribute('aria-valuetext', 'Now');
@@ -216,10 +216,10 @@ test('an embedded cluster responds to touch and keys, follows the theme, and pau
   const [frame] = await article.open('&seed=7');
   await expect(button(frame, 'Replay')).toHaveCount(0);
   await store(frame, 's2').tap();
-  await expect(store(frame, 's2')).toHaveAttribute('data-on', 'down');
+  await expect(store(frame, 's2')).toHaveAccessibleName(/down/);
   await expect(headline(frame)).toContainText('S2');
   await store(frame, 's2').press('Enter');
-  await expect(store(frame, 's2')).not.toHaveAttribute('data-on', 'down');
+  await expect(store(frame, 's2')).not.toHaveAccessibleName(/down/);
   await kill(frame);
   await button(frame, 'Start over').click();
   await expect(frame.getByText('Click a store to kill it')).toBeVisible();

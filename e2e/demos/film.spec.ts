@@ -44,7 +44,7 @@ test('a film waits for conditions, and reports clear errors for ones that it can
   await demo.view('chronicle');
   await expect(demo.loom.locator('.keys[data-view=versions]')).toBeVisible();
   await demo.view('keys', 'bob');
-  await expect(onLeader.locator('[data-space=txn][data-key=bob] b')).toHaveText('130');
+  await expect(onLeader.locator('[data-space=txn][data-key=bob] b')).toHaveText('bob 130');
   await expect(demo.view('keys')).rejects.toThrow('needs 1 to 4 keys');
   await expect(demo.view('rign' as 'ring')).rejects.toThrow(/Use one of: .*auto, cards/);
   await expect(demo.next()).rejects.toThrow('No scene is open');
