@@ -34,7 +34,7 @@ import { isMergedAway } from './fold-merge.ts';
 import { own, ownNode, ownReplica, type Writable } from '../state/copy-on-write.ts';
 import type { Campaign, LogWindow, Replica, Role, VoteAnswer } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
-import { foldEntries } from './fold-entries.ts';
+import { foldEntries, withWrites } from './fold-entries.ts';
 
 type PeerStarted = EventOfType<'raftstore/peer-started'>;
 
@@ -95,7 +95,11 @@ function startPeer(world: World, at: Micros, store: NodeId, event: PeerStarted):
   const { region, peer, term, vote, commit, applied, lastIndex } = event;
   rememberRegion(world, region, applied);
   const log: Writable<LogWindow> = emptyLog(event.firstIndex);
-  appendEntries(world, log, event.log);
+  appendEntries(
+    world,
+    log,
+    event.log.map((entry) => withWrites(world, region.id, entry)),
+  );
   log.lastIndex = lastIndex;
   const lastTerm = event.log.at(-1)?.term ?? term;
   const old = world.replicas[store]?.[region.id];

@@ -1,5 +1,6 @@
 // Defines the state of one replica: its role, term, election timer, votes, log, durable state and replication progress.
 
+import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
 import type { Majority, RegionMembers } from './membership.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
@@ -125,11 +126,17 @@ export interface Campaign {
   readonly majorities: readonly Majority[];
 }
 
+/** Keys with their new values. A null value is a delete. */
+export type Writes = readonly (readonly [key: Bytes, value: Bytes | null])[];
+
+/** What the journal says about an entry, and the writes of a one-phase commit, which the fold adds if it knows them. */
+export type LoggedContent = EntryContent & { readonly onePhase?: Writes };
+
 export interface LogEntry {
   readonly index: number;
   readonly term: number;
   readonly digest: number;
-  readonly content: EntryContent;
+  readonly content: LoggedContent;
 }
 
 /** The tail of the log. `entries` holds `firstKept` through `lastIndex` without gaps, and earlier entries are not kept. */

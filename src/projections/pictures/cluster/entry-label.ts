@@ -7,7 +7,7 @@ import { t } from '../../../language/translate.ts';
 import type { EntryContent } from '../../../tikv/raftstore/event.ts';
 import { shown } from '../../state/format.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import type { LogEntry } from '../../state/raft.ts';
+import type { LogEntry, LoggedContent, Writes } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
 import { shownContent } from '../../topics/raft/shown-content.ts';
@@ -64,9 +64,20 @@ const LABELS: ByType<EntryContent, string, [maxLength: number]> = {
   admin: ({ command }) => ADMIN_COMMANDS[command]?.() ?? command,
 };
 
+/** Describes writes as the put, delete or batch that makes them. */
+export function asPlainWrite(writes: Writes): EntryContent {
+  const [key, value] = writes[0]!;
+  if (writes.length > 1) return { type: 'batch', writes };
+  return value === null ? { type: 'delete', key } : { type: 'put', key, value };
+}
+
+/** A one-phase commit is labeled with what it writes, so that “commit” on a card does not mean two things. */
+export const labeledContent = (content: LoggedContent): EntryContent =>
+  content.onePhase ? asPlainWrite(content.onePhase) : shownContent(content);
+
 /** A label such as `ann = 5`, `lock ann`, `split` or `no-op`. A write's key and value are clipped to `maxLength`. */
-export const entryLabel = (content: EntryContent, maxLength: number = MAX_KEY): string =>
-  byType(LABELS, shownContent(content), maxLength);
+export const entryLabel = (content: LoggedContent, maxLength: number = MAX_KEY): string =>
+  byType(LABELS, labeledContent(content), maxLength);
 
 const SHORT_LABELS: Readonly<Record<string, () => string>> = {
   'change-peer': () => t('members (context: a log entry)'),

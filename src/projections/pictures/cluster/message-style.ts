@@ -13,13 +13,19 @@ import { entryAt } from '../../state/log-window.ts';
 import type { Flight } from '../../state/messages.ts';
 import type { World } from '../../state/world.ts';
 import { requestAction, type ActionTone } from '../../topics/transactions/txn-request-words.ts';
-import { clipBytes, keysLabel, entryLabel, setupLabel } from './entry-label.ts';
+import {
+  asPlainWrite,
+  labeledContent,
+  clipBytes,
+  keysLabel,
+  entryLabel,
+  setupLabel,
+} from './entry-label.ts';
 import type { MessageStyle, Tone } from './parts.ts';
 import { termSpans } from '../../topics/cluster/selectors.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
-import { shownContent } from '../../topics/raft/shown-content.ts';
 import { isPlainTxnWrite } from '../../topics/transactions/plain-writes.ts';
-import { AUTOCOMMIT_SOURCE } from '../../../tikv/mvcc/write.ts';
+import type { EntryContent } from '../../../tikv/raftstore/event.ts';
 import type { Operation } from '../../state/clients.ts';
 
 /** Whether a message is too routine to label: a heartbeat, empty append, PD report, CheckLeader, or a reply to one. */
@@ -44,11 +50,13 @@ const styleOf = (words: string, tone: Tone = 'plain'): MessageStyle => ({
   tone,
 });
 
-/** Styles a `key = value` label. Unlike other labels it is not capitalized, because that would change the key. */
-const pairStyle = ({ key, value }: { key: string; value: string }): MessageStyle => ({
-  words: `${clipBytes(key)} = ${clipBytes(value)}`,
-  tone: 'replication',
-});
+/** Styles a message that carries this content. `key = value` is not capitalized, because that would change the key. */
+function contentStyle(content: EntryContent): MessageStyle {
+  const words = entryLabel(content);
+  if (content.type === 'put') return { words, tone: 'replication' };
+  const locks = content.type === 'txn' && (content.does === 'prewrite' || content.does === 'lock');
+  return styleOf(words, locks ? 'lock' : 'replication');
+}
 
 export function messageStyle(world: World, flight: Flight): MessageStyle {
   if (isRoutine(flight)) return UNLABELED;
@@ -70,7 +78,8 @@ function simpleStyle(world: World, flight: Flight): MessageStyle | null {
     case 'snapshot-chunk':
       return styleOf(t('snapshot'), 'replication');
     case 'kv-request':
-      if (message.request.type === 'raw-put') return pairStyle(message.request);
+      if (message.request.type === 'raw-put')
+        return contentStyle({ ...message.request, type: 'put' });
       if (message.request.type !== 'raw-get') return null;
       return styleOf(t('read {keys}', { keys: clipBytes(message.request.key) }));
     case 'txn-request':
@@ -116,12 +125,9 @@ function appendStyle(world: World, flight: Flight, { entries }: RaftCoreMessage)
     return styleOf(t('{count, plural, one {# entry} other {# entries}}', { count }), 'replication');
   }
   if (isSetupEntry(world, flight.region ?? 0, entry)) return styleOf(setupLabel());
-  const content = shownContent(entry.content);
-  if (content.type === 'put') return pairStyle(content);
-  if (content.type === 'empty')
+  if (entry.content.type === 'empty')
     return styleOf(t('Term {term} begins', { term: entry.term }), 'replication');
-  const locks = content.type === 'txn' && (content.does === 'prewrite' || content.does === 'lock');
-  return styleOf(entryLabel(content), locks ? 'lock' : 'replication');
+  return contentStyle(labeledContent(entry.content));
 }
 
 /** The color for each kind of request. A commit in flight is not green, because readers cannot see its value yet. */
@@ -140,13 +146,13 @@ function requestKeys(request: TxnRequest): readonly string[] {
 function txnStyle(request: TxnRequest): MessageStyle {
   const keys = requestKeys(request);
   const named = keys.length === 0 ? '' : keysLabel(keys);
-  if (request.type === 'prewrite' && request.txnSource === AUTOCOMMIT_SOURCE) {
-    const [write] = request.mutations;
-    if (write?.op === 'Put') return pairStyle({ key: write.key, value: write.value ?? '' });
-    return styleOf(t('delete {keys}', { keys: named }), 'replication');
-  }
-  if (request.type === 'prewrite' && request.tryOnePc)
+  if (request.type === 'prewrite' && request.tryOnePc) {
+    const writes = request.mutations
+      .filter(({ op }) => op !== 'Lock' && op !== 'CheckNotExists')
+      .map(({ op, key, value }) => [key, op === 'Del' ? null : value] as const);
+    if (writes.length > 0) return contentStyle(asPlainWrite(writes));
     return styleOf(t('commit {keys}', { keys: named }), 'replication');
+  }
   if (request.type === 'check-secondary-locks') return styleOf(t('ask {keys}', { keys: named }));
   if (request.type === 'get-store-safe-ts') return styleOf(t('Your safe-ts?'));
   if (request.type === 'gc') return styleOf(t('collect garbage'));

@@ -103,7 +103,7 @@ test('tiles stay accurate for batches, swaps, deleted ranges and long values, th
 });
 
 test.each([1, 2, 3].slice(0, sampled(1, 3)))(
-  'tiles stay accurate for plain writes on transactional keys under faults (seed %i)',
+  'tiles stay accurate for plain writes and one-phase commits under faults (seed %i)',
   async (seed) => {
     const lab = await txnLabOf(seed);
     const rng = newRng(seed, 'plain writes');
@@ -113,7 +113,11 @@ test.each([1, 2, 3].slice(0, sampled(1, 3)))(
       const store = pick(rng, ['s1', 's2', 's3']);
       const value = pick(rng, [`${turn}`, `${turn}`, `${turn}`.repeat(300)]);
       // Some of these lines are refused, such as the restart of a store that is running.
-      await lab.run(pick(rng, [`put ${key} ${value}`, `c2: put ${key} ${turn}`, `delete ${key}`]));
+      const write = pick(rng, [`put ${key} ${value}`, `delete ${key}`]);
+      const begin = pick(rng, ['begin 1pc', 'begin pessimistic 1pc']);
+      const byHand = [begin, write, pick(rng, [write, `insert k${turn} 1`]), 'commit'];
+      for (const line of pick(rng, [[write], [`c2: put ${key} ${turn}`], byHand]))
+        await lab.run(line);
       await lab.pass(pick(rng, [100_000, 170_000, 190_000]));
       const faults = [`kill ${store}`, 'isolate leader', 'split joe', 'c2: move 1 ann zoe'];
       await lab.run(pick(rng, [...faults, 'heal', 'heal', ...Array(4).fill(`restart ${store}`)]));

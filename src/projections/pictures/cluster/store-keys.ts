@@ -7,7 +7,7 @@ import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { isAlive } from '../../topics/cluster/selectors.ts';
 import type { MapKey } from '../../topics/pd/ordered-map.ts';
 import {
-  loggedPlainWrites,
+  loggedOnePhaseWrites,
   entriesAfter,
   loggedWrites,
   type LoggedWrite,
@@ -121,7 +121,7 @@ type BySpace<Item> = Readonly<Record<MapKey['space'], ReadonlyMap<Bytes, Item>>>
 /** The newest write to each key that is in the replica's log but not yet applied. */
 export const pendingOn = forEachUntilChange((world, replica: Replica): BySpace<LoggedWrite> => {
   const entries = entriesAfter(world, replica, replica.applied);
-  const txn = loggedPlainWrites(entries);
+  const txn = loggedOnePhaseWrites(entries);
   for (const entry of entries) {
     const { content } = entry;
     if (content.type !== 'txn' || content.does !== 'prewrite') continue;
@@ -157,7 +157,7 @@ const rolledBackOn = forEachUntilChange((world, store: NodeId) => {
   return undone;
 });
 
-/** The plain writes last truncated from the replica's log, and the prewrites that its store recently rolled back. */
+/** The writes last truncated from the replica's log, and the prewrites that its store recently rolled back. */
 export const undoneOn = forEachUntilChange((world, replica: Replica): BySpace<Undone> => {
   const { store, log } = replica;
   if (!isAlive(world, store)) return { raw: new Map(), txn: new Map() };
@@ -166,6 +166,6 @@ export const undoneOn = forEachUntilChange((world, replica: Replica): BySpace<Un
     [...writes].map(([key, { value }]) => [key, { value, at, isTruncated: true }]);
   return {
     raw: new Map(truncated(loggedWrites(world, replica, entries))),
-    txn: new Map([...truncated(loggedPlainWrites(entries)), ...rolledBackOn(world, store)]),
+    txn: new Map([...truncated(loggedOnePhaseWrites(entries)), ...rolledBackOn(world, store)]),
   };
 });

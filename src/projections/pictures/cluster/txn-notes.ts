@@ -57,11 +57,11 @@ export function txnNotes(
   return state === 'committed' || state === 'applied' ? commitNotes(world, row, state) : NO_NOTES;
 }
 
-/** The notes for a prewrite that is logged but not applied. They mention no lock for a one-phase commit. */
+/** The notes for a write that is logged but not applied. Only a prewrite places a lock. */
 function pendingNotes(world: World, replica: Replica, key: Bytes): TxnNotes {
   const content = pendingOn(world, replica).txn.get(key)?.entry.content;
-  const path = content?.type === 'txn' ? txnOf(world, content.startTs)?.path : undefined;
-  if (path === undefined || path === '1pc') return { ...NO_NOTES, news: [t('not applied yet')] };
+  if (content?.type !== 'txn' || content.does !== 'prewrite')
+    return { ...NO_NOTES, news: [t('not applied yet')] };
   const news = [t('has the lock in its log'), t('lock in the log')];
   return { ...NO_NOTES, isLockLogged: true, news };
 }

@@ -1,4 +1,4 @@
-// Computes the effect of a replica's log entries on raw keys, and the plain writes among them on transactional keys.
+// Computes the effect of a replica's log entries on raw keys, and on the transactional keys that they write without a lock.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import { boundsOf } from '../../../tikv/raftstore/key-space.ts';
@@ -22,12 +22,14 @@ export function entriesAfter(world: StableWorld, replica: Replica, index: number
   return entries.slice(offsetAfter(index), offsetAfter(lastIndexOf(world, replica)));
 }
 
-/** Returns the final value of each transactional key that these entries put or delete outside a transaction. */
-export const loggedPlainWrites = (entries: readonly LogEntry[]): Map<Bytes, LoggedWrite> =>
+/** Returns the final value of each transactional key that these entries write in one phase, as a plain write does. */
+export const loggedOnePhaseWrites = (entries: readonly LogEntry[]): Map<Bytes, LoggedWrite> =>
   new Map(
     entries.flatMap((entry) => {
-      const plain = entry.content.type === 'txn' ? entry.content.plain : undefined;
-      return plain === undefined ? [] : [[plain.key, { value: plain.value, entry }] as const];
+      const { content } = entry;
+      const plain = content.type === 'txn' && content.plain;
+      const writes = plain ? [[plain.key, plain.value] as const] : (content.onePhase ?? []);
+      return writes.map(([key, value]) => [key, { value, entry }] as const);
     }),
   );
 

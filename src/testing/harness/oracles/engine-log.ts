@@ -89,18 +89,42 @@ function keysPattern(events: readonly { readonly key: Bytes }[]): string {
   return keys.length === 1 ? named(keys[0]!) : `${keys.length} keys`;
 }
 
-const writePattern = (key: Bytes, value: Bytes | null): string =>
-  value === null ? `delete ${named(key)}` : `${named(key)} = ${named(value)}`;
+interface Write {
+  readonly key: Bytes;
+  readonly value: Bytes | null;
+}
+
+function writesPattern(writes: readonly Write[]): string {
+  if (writes.every(({ value }) => value === null)) return `delete ${keysPattern(writes)}`;
+  const { key, value } = writes[0]!;
+  return writes.length === 1 ? `${named(key)} = ${named(value!)}` : `${writes.length} writes`;
+}
+
+/** Lists the versions that an entry creates, or returns null if it creates none or lacks one of their values. */
+export function committedWritesIn(events: readonly MvccEvent[]): Write[] | null {
+  const longValues = events.filter((event) => event.type === 'mvcc/value-written');
+  const writes: Write[] = [];
+  for (const event of events) {
+    if (event.type !== 'mvcc/write-written' || event.gcFence !== null) continue;
+    const { key, writeType, shortValue } = event;
+    if (writeType === 'Delete') writes.push({ key, value: null });
+    if (writeType !== 'Put') continue;
+    const value = shortValue ?? longValues.find((each) => each.key === key)?.value;
+    if (value === undefined) return null;
+    writes.push({ key, value });
+  }
+  return writes.length > 0 ? writes : null;
+}
 
 function txnPattern(events: readonly MvccEvent[]): string {
   const records = events.filter((event) => event.type === 'mvcc/write-written');
   const commits = records.filter(({ writeType }) => writeType !== 'Rollback');
   const locks = events.filter((event) => event.type === 'mvcc/lock-written');
-  const [first] = commits;
-  if (first?.isAutocommit && first.gcFence === null) {
-    const long = events.find((event) => event.type === 'mvcc/value-written')?.value;
-    return writePattern(first.key, first.writeType === 'Put' ? (first.shortValue ?? long!) : null);
-  }
+  const writes = committedWritesIn(events);
+  // An entry alone does not tell a second phase from a one-phase commit that releases pessimistic locks.
+  if (writes && events.some(({ type }) => type === 'mvcc/lock-removed'))
+    return `(commit ${keysPattern(commits)}|${writesPattern(writes)})`;
+  if (writes) return writesPattern(writes);
   if (commits.length > 0) return `commit ${keysPattern(commits)}`;
   if (records.length > 0) return `undo ${keysPattern(records)}`;
   // An entry alone does not tell a new lock from one whose min_commit_ts a reader has pushed.
@@ -119,10 +143,7 @@ function patternOf(entry: Entry): string {
   const writes = ops.flatMap((op) =>
     op.type === 'put' ? { key: decodeRawKey(op.key)!, value: decodeRawValue(op.value) } : [],
   );
-  if (writes.length === 1) return writePattern(writes[0]!.key, writes[0]!.value);
-  return writes.every(({ value }) => value === null)
-    ? `delete ${keysPattern(writes)}`
-    : `${writes.length} writes`;
+  return writesPattern(writes);
 }
 
 /** Returns the pattern that an entry's label must match in English. */

@@ -13,7 +13,13 @@ import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { decodeRawKey, decodeRawValue } from '../../../tikv/raftstore/raw-codec.ts';
 import type { Region } from '../../../tikv/raftstore/region.ts';
 import type { Store } from '../../../tikv/raftstore/store.ts';
-import { applyStateOn, engineLogOf, logOn, type EngineLog } from './engine-log.ts';
+import {
+  applyStateOn,
+  committedWritesIn,
+  engineLogOf,
+  logOn,
+  type EngineLog,
+} from './engine-log.ts';
 
 export interface EngineKeyState {
   value: Bytes | null;
@@ -26,8 +32,8 @@ export interface EngineKeyState {
 export interface EngineWriteState {
   readonly value: Bytes | null;
   readonly isOnDisk: boolean;
-  /** A put or delete on a transactional key, outside any transaction. */
-  readonly isPlain?: true;
+  /** A commit of a transactional key that had no lock. */
+  readonly isLockFree?: true;
 }
 
 export interface EngineReplicaState {
@@ -158,11 +164,10 @@ function writesOf(
       for (const bound of bounds.filter((each) => decodeRawKey(each) !== null))
         writes.set(bound, { value: op.type === 'put' ? decodeRawValue(op.value) : null, isOnDisk });
     }
-    const isPlain = eventsOfBatch(ops).some(
-      (each) => 'isAutocommit' in each && each.gcFence === null,
-    );
-    for (const [bound, { next, value }] of versionsIn(eventsOfBatch(ops))) {
-      if (isPlain) writes.set(bound, { value, isOnDisk, isPlain });
+    const unlocks = eventsOfBatch(ops).some(({ type }) => type === 'mvcc/lock-removed');
+    for (const { key, value } of committedWritesIn(eventsOfBatch(ops)) ?? [])
+      writes.set(boundOf('txn', key), { value, isOnDisk, ...(!unlocks && { isLockFree: true }) });
+    for (const [bound, { next }] of versionsIn(eventsOfBatch(ops))) {
       const known = writes.get(bound);
       // An entry that only renews a lock omits a long value, so keep the value that is already known.
       const isRenewal =

@@ -178,7 +178,7 @@ export class KeyComparison {
     const pending = real.pending.get(bound);
     const isPending = tile.state === 'memory' || tile.state === 'disk';
     if (!isDiskCertain(seen)) return;
-    const isPlain = bound < TXN_KEY_PREFIX || pending?.isPlain;
+    const isPlain = bound < TXN_KEY_PREFIX || pending?.isLockFree;
     if (isPending || isPlain)
       this.#found.same(
         `the logged write of ${bound}`,
