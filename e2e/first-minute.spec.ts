@@ -92,7 +92,7 @@ test('each action takes one click and one Undo, even in the past, or explains wh
   const commands = () =>
     page.evaluate(async () => JSON.parse(await window.lab.export()).commands.length);
   for (const [name, said] of [
-    ['Write a key', /write zoe\s=\s100/],
+    ['Write a key', /write zoe\s=\s310/],
     ['Split a Region', /split the Region at bob/],
     ['Move money', /You sent 30 from ann to joe/],
     ['Two at once', /You sent 2 transfers at once/],

@@ -419,7 +419,9 @@ test('typed commands are recorded as the expected lines', async ({ page }) => {
     const here = (line = '') => line.replace('MESSAGE', message);
     const before = (await commands(page)).length;
     await type(page, here(row?.line));
-    expect(await linesSince(page, before)).toEqual([here(row?.recorded ?? row?.line)]);
+    // Unlike the table's cluster in Node, a new cluster in the page has transactional keys.
+    const recorded = name === 'put' ? 'put ann 43 --txn' : (row?.recorded ?? row?.line);
+    expect(await linesSince(page, before)).toEqual([here(recorded)]);
   }
 });
 
@@ -449,7 +451,7 @@ test('the toolbar shows an action’s cost, and handles shortcuts only while it 
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect(entityToolbar(page)).toBeInViewport({ ratio: 1 });
 
-  await page.locator('.stage').click({ position: { x: 4, y: 200 } });
+  await page.locator('.stage').click({ position: { x: 4, y: 90 } });
   await expect(entityToolbar(page)).toBeHidden();
   await card(page, 's1').dblclick({ position: { x: 20, y: 20 } });
   await expect(sidePanel(page)).toContainText('Store 1');
