@@ -32,7 +32,7 @@ test('each zone has a frame and a delay, and a store can be switched off and on'
 }) => {
   await openStep(page, 'three-zones', 7);
   await expect(page.locator('.zone-name')).toHaveText([/z1/, /z2.*20\sms/, /z3.*80\sms/]);
-  await expect(page.locator('.zone-frame')).toHaveCount(3);
+  await expect(page.locator('.group-frame')).toHaveCount(3);
   await expect(page.locator('.lesson-try')).toContainText('Click a store');
   const verdict = page.locator('.picture-verdict');
   const store = page.locator('.store-head[data-node=s3]');

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import { boxIn, idOf } from '../layout/layout.ts';
+import { boxIn, idOf, isNarrow } from '../layout/layout.ts';
 import { styleOf } from '../parts/place.ts';
 import type { ShapeProps } from '../parts/picture-shape.ts';
 import { cardSpace } from './card-space.ts';
@@ -21,7 +21,8 @@ export function ColumnBands({
     const isSpanned = cards.some(
       (it) => it.status !== 'down' && it.startKey === startKey && it.region !== region,
     );
-    const isTinted = !isAlone && !isSpanned && (tone === 'fault' || tone === 'election');
+    const isNews = tone === 'fault' || tone === 'election' || kind === 'moving';
+    const isTinted = !isAlone && !isSpanned && isNews;
     const isPointedAt = opening.pointedAt.includes(region);
     // A dashed border divides the raw keys from the transactional ones.
     const beginsSpace = i > 0 && keySpace !== plan.ranges[i - 1]?.space;
@@ -60,9 +61,9 @@ export function MarksKey({
 }: ShapeProps): ReactNode {
   const { y } = boxIn(boxes, idOf.column(plan.ranges[0]?.startKey ?? ''));
   if (plan.storeHead < NAME_WIDTH.usual || plan.detail === 'plain') return null;
-  // The picture's title may reach down into the corner, and under traffic the last line labels the bars and queues.
+  // The picture's title may reach down into the corner.
   const top = options.hasCorner && !overview.traffic ? Math.max(y, TITLE_BOTTOM) : y;
-  const room = Math.floor((y + COLUMN_HEAD - top) / KEY_LINE) - (overview.traffic?.cost ? 1 : 0);
+  const room = Math.floor((y + COLUMN_HEAD - top) / KEY_LINE);
   const spaces = ranges.map(({ startKey }) => cardSpace(plan, startKey));
   const hasSigns = spaces.some(({ size }) => size === 'disc' || size === 'marks');
   const { x } = boxIn(boxes, plan.stores[0] ?? '');
@@ -75,19 +76,21 @@ export function MarksKey({
   const hasBadges = cards.some(
     ({ behind, startKey }) => behind > 0 && cardSpace(plan, startKey).size === 'disc',
   );
-  const items = [
-    ...(overview.traffic?.cost
-      ? [item('serving', t('serving')), item('copying', t('copying'))]
-      : []),
-    hasSigns && item('leader', t('leader')),
-    hasBadges && item('behind', t('entries behind')),
-    !overview.traffic && spaces.length > 0 && item('timer', t('election timer')),
-    spaces.some(({ log }) => log.width > 0) && item('commit', t('committed')),
-  ];
+  const hasBars = Boolean(overview.traffic?.cost);
+  const items = hasBars
+    ? [item('serving', t('serving')), item('copying', t('copying'))]
+    : [
+        hasSigns && item('leader', t('leader')),
+        hasBadges && item('behind', t('entries behind')),
+        !overview.traffic && spaces.length > 0 && item('timer', t('election timer')),
+        spaces.some(({ log }) => log.width > 0) && item('commit', t('committed')),
+      ];
+  const left = hasBars ? (isNarrow(plan.width) ? 8 : NAME_WIDTH.beforeBar) : 0;
   return (
     <p
       className="marks-key"
-      style={styleOf({ x, y, width: plan.storeHead - 4, height: COLUMN_HEAD })}
+      style={styleOf({ x: x + left, y, width: plan.storeHead - left - 4, height: COLUMN_HEAD })}
+      data-bars={hasBars || undefined}
       aria-hidden="true"
     >
       {items.filter(Boolean).slice(0, Math.max(0, room))}

@@ -26,6 +26,7 @@ const TALL = 74;
 /** A card that is at least this tall has room for its log above its tiles. */
 const STACKABLE = 68;
 const MARK_WIDTH = 13;
+const INLET = 14;
 /** A log cell that is at least this tall has two lines. */
 export const TWO_LINE_CELL = 32;
 
@@ -36,6 +37,8 @@ export interface CardSpace extends Size {
   readonly x: number;
   /** The free width left of the card, in which its replicas' messages travel. */
   readonly gutter: number;
+  /** The x coordinate at which clients' lines come down to the column's cards, in the picture. */
+  readonly drop: number;
   /** The area around the disc, which has the role's color. */
   readonly head: Size;
   readonly disc: Box;
@@ -49,7 +52,7 @@ export interface CardSpace extends Size {
   readonly lines: number;
 }
 
-type Inside = Omit<CardSpace, keyof Size | 'size' | 'x' | 'gutter' | 'perLine' | 'lines'>;
+type Inside = Omit<CardSpace, keyof Size | 'size' | 'x' | 'gutter' | 'drop' | 'perLine' | 'lines'>;
 
 const discIn = (width: number, y: number, size: number): Box => ({
   x: (width - size) / 2,
@@ -73,41 +76,49 @@ function discOnly({ width, height }: Size): Inside {
   };
 }
 
-/** On a phone, even two Regions get only marks, so a low card gives its line of text to one tile. */
-function withOneTile({ width, height }: Size): Inside {
-  const head = { width: 32, height };
-  const body = { x: head.width + 3, width: width - head.width - 7 };
+/** A small disc beside tiles that take the rest of the card, apart from a line of `marks` above them if that has a height. */
+function withTiles({ width, height }: Size, discSize: number, marks: number): Inside {
+  const head = { width: discSize + 4, height };
+  const body = { x: head.width + 2, width: width - head.width - 4 };
+  const y = marks > 0 ? marks + 7 : 3;
   return {
     head,
-    disc: discIn(head.width, (height - 26) / 2, 26),
-    log: { ...body, y: 4, height: 7 },
+    disc: discIn(head.width, (height - discSize) / 2, discSize),
+    log: marks > 0 ? { ...body, y: 4, height: marks } : NOWHERE,
     cellWidth: 10,
     isLogNamed: false,
     note: { ...body, kind: 'tag', y: height - 7, height: 18 },
-    data: { ...body, y: 14, height: height - 18 },
+    data: { ...body, y, height: height - y - 3 },
   };
 }
 
-function keysOnly({ width, height }: Size): Inside {
-  const size = width < 130 ? 14 : 22;
-  const head = { width: size + 4, height };
-  const body = { x: head.width + 2, width: width - head.width - 4 };
+/**
+ * Under traffic the whole card has its role's color, and timers are too fast to follow, so its rate gets the disc's room.
+ * The disc shrinks to the line on which messages travel.
+ */
+function withRate({ width, height }: Size): Inside {
+  const roleLine = height >= 60 ? 20 : 0;
+  const marks = height < 38 ? 7 : 11;
+  const y = (height - marks - 19 + roleLine) / 2;
+  const body = { x: 7, width: width - 14 };
   return {
-    head,
-    disc: discIn(head.width, (height - size) / 2, size),
-    log: NOWHERE,
+    head: { width, height: roleLine && y },
+    disc: { x: 0.75 * width, y: 0, width: 0, height },
+    log: { ...body, y: y + 1, height: marks },
     cellWidth: MARK_WIDTH,
     isLogNamed: false,
-    note: { ...body, kind: 'tag', y: height - 7, height: 18 },
-    data: { ...body, y: 3, height: height - 6 },
+    note: { ...body, kind: 'caption', y: y + marks + 3, height: 16 },
+    data: NOWHERE,
   };
 }
 
 function withMarks(plan: PicturePlan, { width, height }: Size): Inside {
-  if (plan.isKeysOnly) return keysOnly({ width, height });
+  if (plan.topic === 'load') return withRate({ width, height });
+  if (plan.isKeysOnly) return withTiles({ width, height }, width < 130 ? 14 : 22, 0);
   const hasData = hasTiles(plan) && height >= 82;
+  // On a phone, even two Regions get only marks, so a low card gives its line of text to one tile.
   if (hasTiles(plan) && !hasData && isNarrow(plan.width) && width >= 120 && height >= 44)
-    return withOneTile({ width, height });
+    return withTiles({ width, height }, 26, 7);
   const band = hasData ? 42 : Math.min(height, 60);
   const top = hasData ? 0 : (height - band) / 2;
   const size = Math.min(band - 6, width < 130 ? 22 : 28);
@@ -166,7 +177,7 @@ function dataWidth(plan: PicturePlan, free: number, height: number): number {
 
 function inLine(plan: PicturePlan, { width, height }: Size): Inside {
   const isTall = height >= TALL;
-  const size = Math.min(height - 4, 40);
+  const size = Math.min(height - 2, 46);
   const low = { width: size + 12, height };
   const { head, disc } = isTall
     ? tallHead(plan, height)
@@ -228,6 +239,26 @@ function sizeOf(plan: PicturePlan, width: number, height: number): CardSize {
   return width < LEAST_WIDTH.line && height >= STACKABLE ? 'stacked' : 'line';
 }
 
+const NARROW_TILE = 64;
+/** How many tiles a card tries to show, and the least height at which a narrow tile still has room for its text. */
+const WANTED_TILES = { stacked: { count: 2, height: LOW_TILE }, line: { count: 4, height: 60 } };
+
+/** The number of tiles in a line. They are narrow if that shows as many as are wanted, unless they have locks to describe. */
+function tilesPerLine(plan: PicturePlan, size: CardSize, data: Size): number {
+  if (data.width === 0 || !hasTiles(plan)) return 0;
+  const fit = (width: number): number => Math.max(1, Math.floor((data.width + TILE_GAP) / width));
+  // Beside a transaction's keys the others shrink, so a line of them holds as many tiles as usual.
+  const hasBystanders = plan.topic === undefined && data.width >= 240;
+  const usual = fit(
+    tileWidthOf(hasBystanders ? { ...plan, favorsKeys: false } : plan, data.height),
+  );
+  if (plan.topic === 'sizes') return usual;
+  if (size !== 'line' && size !== 'stacked') return fit(NARROW_TILE);
+  const { count, height } = WANTED_TILES[size];
+  const mayNarrow = !plan.favorsKeys && data.height >= height && fit(NARROW_TILE) >= count;
+  return mayNarrow ? Math.max(usual, count) : usual;
+}
+
 const INSIDES = { line: inLine, stacked, marks: withMarks };
 
 export function cardSpace(plan: PicturePlan, startKey: Bytes): CardSpace {
@@ -239,41 +270,26 @@ export function cardSpace(plan: PicturePlan, startKey: Bytes): CardSpace {
   const gutter = isWide
     ? clamp(isNarrow(plan.width) ? 10 : 18, (column.width - 640) * 0.6, 116)
     : 0;
-  const width =
-    column.width - gutter - (isWide ? 12 : size === 'marks' && !plan.isKeysOnly ? 8 : 3);
+  // Requests enter a narrow column from the left, where its name begins, so that their line seems no neighbor's.
+  const inlet = plan.topic === 'load' && size === 'marks' ? INLET : 0;
+  const x = column.x + gutter + inlet;
+  const margin = isWide ? 12 : size === 'marks' && !plan.isKeysOnly && inlet === 0 ? 8 : 3;
+  const width = column.x + column.width - x - margin;
   const inside =
     size === 'disc' || size === 'stripe'
       ? discOnly({ width, height })
       : INSIDES[size](plan, { width, height });
   const { data } = inside;
-  // Beside a transaction's keys the others shrink, so a line of them holds as many tiles as usual.
-  const hasBystanders = plan.topic === undefined && data.width >= 240;
-  // Two narrow tiles say more than one wide tile, unless they have locks to describe.
-  const wantsTwo =
-    size === 'stacked' && !plan.favorsKeys && data.height >= LOW_TILE && data.width < 180;
-  // A tall tile can give a pending value a line of its own, so a new cluster's first write need not hide a key.
-  const wantsFour =
-    size === 'line' &&
-    !plan.favorsKeys &&
-    data.height >= 60 &&
-    data.width >= 256 &&
-    data.width < 300;
-  const tileWidth =
-    (size === 'marks' || wantsTwo || wantsFour) && plan.topic !== 'sizes'
-      ? 64
-      : tileWidthOf(hasBystanders ? { ...plan, favorsKeys: false } : plan, data.height);
   const lineHeight = plan.topic === 'sizes' ? SMALL_TILE.height : plan.favorsKeys ? 68 : 45;
   return {
     ...inside,
     size,
-    x: column.x + gutter,
+    x,
     gutter,
+    drop: inlet > 0 ? column.x + 2 : x + width + margin / 2,
     width,
     height,
-    perLine:
-      data.width > 0 && hasTiles(plan)
-        ? Math.max(1, Math.floor((data.width + TILE_GAP) / tileWidth))
-        : 0,
+    perLine: tilesPerLine(plan, size, data),
     lines: Math.max(1, Math.floor((data.height + TILE_GAP) / lineHeight)),
   };
 }

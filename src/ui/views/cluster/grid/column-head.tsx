@@ -31,6 +31,8 @@ export interface ColumnHeadProps {
   readonly isPointedAt: boolean;
   /** Whether to leave out terms and indexes. */
   readonly isPlain: boolean;
+  /** Whether requests are the subject, so that a narrow column names its Region instead of its term. */
+  readonly hasTraffic: boolean;
   /** Whether to leave out the Region's id and size. */
   readonly hidesRegion: boolean;
   /** Whether the Region's id and the number of hidden keys are buttons. */
@@ -137,7 +139,8 @@ function detailsOf(props: ColumnHeadProps, width: number) {
   const cut = take(cutWordings(range));
   const state = take(remark && cut === '' ? [remark.words] : []);
   const id = hidesRegion ? [] : [t('Region {region}', { region })];
-  const pointedId = take(isPointedAt ? id : []);
+  // The headline and PD name a Region in trouble by its id.
+  const pointedId = take(isPointedAt || remark ? id : []);
   const members = take(membership === null ? [] : [membership]);
   const [long = '', ...brief] = fill && !hidesRegion ? fillWordings(fill) : [];
   // Beside other columns, “then it splits” would read as a claim that this Region is the next to split.
@@ -266,15 +269,17 @@ function State({
   isFullest,
   isPlain,
   isPointedAt,
+  hasTraffic,
 }: ColumnHeadProps): ReactNode {
   const { region, fill, term } = range;
-  const id = isPointedAt ? [t('Region {region}', { region })] : [];
+  const ids = [t('Region {region}', { region }), `${region}`];
+  const id = isPointedAt ? ids : [];
   const cut = cutWordings(range);
   const percent = fill ? fillWordings(fill).slice(-1) : [];
   const fullest = isFullest
     ? [...percent.map((amount) => t('fullest: {amount}', { amount })), t('fullest')]
     : [];
-  const usual = isPlain ? percent : [t('term {term}', { term })];
+  const usual = hasTraffic ? ids : isPlain ? percent : [t('term {term}', { term })];
   const wordings = [cut, remark ? [remark.words] : [], id, fullest, usual].find(
     (it) => it.length > 0,
   );

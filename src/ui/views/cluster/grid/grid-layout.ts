@@ -23,9 +23,9 @@ import { actorsBySide, fitsInOneLine, planStrip, STRIP } from './strip-layout.ts
 
 /** The height of a column's head: its name, its meter, and its state or the indexes of its log. */
 export const COLUMN_HEAD = 54;
-/** The width for a store's name and power switch. Under traffic, its queue follows. */
-export const NAME_WIDTH = { usual: 104, phone: 88, upright: 46 };
-const QUEUE_WIDTH = { usual: 106, phone: 36 };
+/** The width for a store's name and power switch. Under traffic, its processor's bar and its queue follow. */
+export const NAME_WIDTH = { usual: 104, beforeBar: 68, phone: 88, upright: 46 };
+const QUEUE_ON_PHONE = 36;
 /** The height of the note on simulated costs, below the stores. */
 export const COST_NOTE = 20;
 export const ROW = { lowest: 33, touchable: 44, upright: 88, highest: 136, withTopic: 190 };
@@ -93,6 +93,16 @@ function rowHeights(
   return { row, gap: clamp(usualGap, (free - count * row) / Math.max(1, gaps), 32) };
 }
 
+/** The width of a store's header with a queue. On a phone, the bar has no width of its own, and lies on the row's edge. */
+const headWithQueue = (width: number): number =>
+  isNarrow(width)
+    ? NAME_WIDTH.phone + QUEUE_ON_PHONE
+    : NAME_WIDTH.beforeBar + Math.round(clamp(160, width * 0.18, 260));
+
+/** Where a store's queue begins, from the left edge of its row. */
+export const queueStart = ({ width, storeHead }: PicturePlan): number =>
+  isNarrow(width) ? NAME_WIDTH.phone : storeHead - 0.38 * (storeHead - NAME_WIDTH.beforeBar);
+
 export function planGrid(
   overview: Overview,
   size: LayoutSpace,
@@ -112,7 +122,7 @@ export function planGrid(
   const actors =
     sides === null
       ? (options.planActors?.(overview, size) ?? stripOf(overview, size, stripLeft, right - 2))
-      : { boxes: [], bottom: 6 };
+      : { boxes: [], bottom: size.hasCorner ? 12 : 4 };
   // A note may lie on the border of the last row's cards.
   const footer = traffic?.cost ? COST_NOTE + 4 : 10;
   const fixed = actors.bottom + COLUMN_HEAD + groupsHeight(overview, caption) + footer;
@@ -127,13 +137,13 @@ export function planGrid(
   // A lesson's text leaves a phone little height, and it matters more to see all its stores than to have tall rows.
   const mustFit = (topic !== undefined || detail !== 'usual') && heads.length <= 5;
   const { row, gap } = rowHeights(overview, size.height - fixed - lane, narrow && !mustFit);
-  const queue = traffic?.cost ? QUEUE_WIDTH[narrow ? 'phone' : 'usual'] : 0;
+  const hasQueue = Boolean(traffic?.cost);
   const isKeysOnly =
-    narrow &&
-    queue === 0 &&
-    (options.favorsKeys === true || topic === 'locks' || topic === 'sizes');
-  const isUpright = isKeysOnly || (narrow && row >= ROW.upright && queue === 0);
-  const storeHead = queue + NAME_WIDTH[isUpright ? 'upright' : narrow ? 'phone' : 'usual'];
+    narrow && !hasQueue && (options.favorsKeys === true || topic === 'locks' || topic === 'sizes');
+  const isUpright = isKeysOnly || (narrow && row >= ROW.upright);
+  const storeHead = hasQueue
+    ? headWithQueue(size.width)
+    : NAME_WIDTH[isUpright ? 'upright' : narrow ? 'phone' : 'usual'];
 
   const boxes = new Map<string, Box>(actors.boxes);
   const top = actors.bottom + lane;

@@ -13,7 +13,7 @@ import { boxIn, idOf } from '../layout/layout.ts';
 import { WAIT_TONES, type DrawnCluster, type PictureLine } from '../layout/lines.ts';
 import { steppedPath, topOf } from '../layout/routes.ts';
 import { cardSpace, ROW_INSET } from './card-space.ts';
-import { dropOf, laneBelow } from './grid-routes.ts';
+import { laneBelow } from './grid-routes.ts';
 
 const MOVE = { tone: 'replication', mark: 'move', isDashed: false } as const;
 
@@ -75,7 +75,7 @@ function moveLines({ overview, layout: { plan, boxes, ranges } }: DrawnCluster):
     if (!move || !boxes.has(move.from) || !boxes.has(move.to)) return [];
     const space = cardSpace(plan, startKey);
     const edge = space.x + space.width - (space.size === 'disc' ? space.disc.x : 0);
-    const x = dropOf(space) + (space.gutter > 0 ? 4 : 0);
+    const x = Math.max(space.drop, edge + 3) + (space.gutter > 0 ? 6 : 0);
     const [from = 0, to = 0] = [move.from, move.to].map((it) => centreOf(boxIn(boxes, it)).y);
     const lane = [
       { x: edge, y: from },
@@ -119,7 +119,7 @@ function waitLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
       }
       // Offset the lock owner's and the waiter's lines, so that they run side by side.
       const side = kind === 'waits' ? 1 : -1;
-      const x = dropOf(cardSpace(plan, range.startKey)) + 2 * side;
+      const x = cardSpace(plan, range.startKey).drop + 2 * side;
       const y = boxIn(boxes, node).y + side;
       const end = { x: topOf(tile).x + 10 * side, y: tile.y };
       const lane = [

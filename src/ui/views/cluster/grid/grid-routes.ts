@@ -1,12 +1,12 @@
 // Computes the paths in the grid. An entry travels along its own index, and other Raft messages on arcs left of the discs.
-// A client's messages come down on the right of a column, so that the two never tangle.
+// A client's messages come down on the column's other side, so that the two never tangle.
 
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { centreOf, type Box, type Point } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
 import { boxIn, clamp, idOf, type Layout, type PicturePlan } from '../layout/layout.ts';
 import { bottomOf, curveThrough, routesAlong, steppedPath, type Routes } from '../layout/routes.ts';
-import { cardSpace, ROW_INSET, type CardSpace } from './card-space.ts';
+import { cardSpace, ROW_INSET } from './card-space.ts';
 import { COLUMN_HEAD } from './grid-layout.ts';
 
 /** How far a link's arc bulges. Its label may need a wider margin, but the arcs would then dominate the picture. */
@@ -17,10 +17,6 @@ function arc(from: Point, to: Point, room: number, rowsApart: number): Lane {
   const x = Math.min(from.x, to.x) - room * clamp(0.6, 0.35 + 0.3 * rowsApart, 1.1);
   return curveThrough([from, { x, y: from.y }, { x, y: to.y }, to]);
 }
-
-/** The x coordinate at which clients' lines come down beside a column. */
-export const dropOf = ({ x, width, size }: CardSpace): number =>
-  x + width + (size === 'disc' ? 1.5 : 4.5);
 
 /** The height at which a client's or PD's lines run. Beside a side's caption, that is just below its card. */
 export function laneBelow({ boxes, laneY }: PicturePlan, actor: NodeId): number {
@@ -68,14 +64,14 @@ export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
     if (region === null || (!isStore(from) && !isStore(to))) return link(from, to);
     const range = ranges.findLast((each) => each.region === region);
     if (range === undefined || !boxes.has(from) || !boxes.has(to)) return null;
-    const space = cardSpace(plan, range.startKey);
-    const { x, width, gutter, disc, log, data, cellWidth } = space;
+    const { x, width, gutter, drop, disc, log, data, cellWidth } = cardSpace(plan, range.startKey);
     const at = (store: NodeId, left: number, part: Box): Point => ({
       x: left,
       y: boxIn(boxes, store).y + ROW_INSET + centreOf(part).y,
     });
+    const edge = drop < x ? x : x + width - 2;
     if (!isStore(from) || !isStore(to))
-      return fromAbove(from, to, dropOf(space), at(isStore(from) ? from : to, x + width - 2, disc));
+      return fromAbove(from, to, drop, at(isStore(from) ? from : to, edge, disc));
     const place = range.indexes.findIndex((index) => index === carries);
     const isDown = stores.indexOf(to) > stores.indexOf(from);
     /** A straight path from the edge of one part to the edge of the same part in the other row. */
@@ -104,7 +100,8 @@ export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
   const first = boxIn(boxes, stores[0] ?? '');
   const gutters = ranges
     .map(({ startKey }) => cardSpace(plan, startKey))
-    .filter(({ gutter }) => gutter >= 60)
+    // Left of the first column, a label may also reach in between the stores' names.
+    .filter(({ gutter }, i) => gutter >= (i === 0 ? 1 : 60))
     .map(({ x, gutter }) => ({ ...first, x: x - gutter, width: gutter }));
   return routesAlong(plan, { between, link }, occupied, [
     { ...first, x: 0, width: first.x },

@@ -10,23 +10,21 @@ import type { RegionId } from '../../../../tikv/ids.ts';
 import { isEmbedScreen } from '../../../navigation/opening-query.ts';
 import { useDetached } from '../../../state/selection/detached.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
-import { boxIn, idOf, isNarrow } from '../layout/layout.ts';
+import { boxIn, idOf } from '../layout/layout.ts';
 import { cardPropsOf } from '../parts/card-parts.tsx';
-import { styleOf } from '../parts/place.ts';
 import { StoreFrames, useSelectedNode } from '../parts/store-frames.tsx';
-import { StoreHead, useStoreLabels, type StoreCaption } from '../parts/store-head.tsx';
+import { useStoreLabels } from '../parts/store-head.tsx';
 import type { PictureShape, ShapeProps } from '../parts/picture-shape.ts';
 import { ColumnBands, MarksKey } from './backdrop.tsx';
 import { Callouts, lockedIn } from './callouts.tsx';
 import { capacityIn, cardSpace } from './card-space.ts';
 import { ColumnHead } from './column-head.tsx';
 import { layOutGrid, logSpaceOf } from './grid-cards.ts';
-import { NAME_WIDTH, ROW } from './grid-layout.ts';
 import { gridLines } from './grid-lines.ts';
 import { gridRoutes } from './grid-routes.ts';
-import { PowerSwitch } from './power-switch.tsx';
 import { ReplicaCard } from './replica-card.tsx';
 import { MoveEnds, moveWordsOf } from './replica-moves.tsx';
+import { remarkWidth, RowHead } from './row-head.tsx';
 import { Sides } from './sides.tsx';
 import { borderX, SplitTears } from './split-tears.tsx';
 import { Stripes } from './stripes.tsx';
@@ -60,7 +58,7 @@ function GridStores(props: ShapeProps): ReactNode {
   const selection = useViewer((viewer) => viewer.selection);
   const focus = useViewer((viewer) => viewer.region) ?? overview.ranges[0]?.region;
   const selectedStore = useSelectedNode();
-  const labels = useStoreLabels(props, NAME_WIDTH.usual - 12);
+  const labels = useStoreLabels(props, remarkWidth(props));
   const fullest = options.isBare ? null : fullestOf(ranges, overview.ranges.length);
   const cell = (card: CardModel): ReactNode => (
     <ReplicaCard
@@ -105,6 +103,7 @@ function GridStores(props: ShapeProps): ReactNode {
               isSelected={selection?.type === 'region' && selection.region === range.region}
               isPointedAt={opening.pointedAt.includes(range.region)}
               isPlain={look.isPlain}
+              hasTraffic={plan.topic === 'load'}
               hidesRegion={options.hidesRegion === true}
               isLive={isLive}
             />
@@ -120,57 +119,6 @@ function GridStores(props: ShapeProps): ReactNode {
       <SplitTears {...props} />
       <Callouts {...props} fullest={fullest} />
     </>
-  );
-}
-
-/** A store's name and power switch, side by side or, in a narrow header, one above the other. */
-function RowHead(props: ShapeProps & { readonly label: StoreCaption }): ReactNode {
-  const { overview, layout, options, label } = props;
-  const { node, remark } = label;
-  const { plan } = layout;
-  const row = boxIn(layout.boxes, node);
-  const isUpright = plan.storeHead === NAME_WIDTH.upright;
-  const narrow = isNarrow(plan.width);
-  const width = Math.min(plan.storeHead, narrow ? NAME_WIDTH.phone : NAME_WIDTH.usual);
-  const hasBar = Boolean(overview.traffic?.cost);
-  // Under traffic, the queue's area shows the store's work, because its bar takes the line below its name.
-  const shown = hasBar && remark?.kind === 'work' ? null : remark;
-  const hasSecondLine = (shown !== null || hasBar) && !isUpright;
-  const hasSwitch = !isUpright || row.height >= ROW.upright;
-  const side = narrow ? Math.min(44, row.height) : row.height < 48 ? 24 : 32;
-  const lineY = row.y + row.height / 2 - (hasSecondLine ? 8 : 0);
-  const power = isUpright
-    ? { x: row.x + 1, y: row.y + row.height / 2 }
-    : {
-        x: row.x + (narrow ? 44 : 72 - side / 2),
-        y: (narrow ? row.y + row.height / 2 : lineY) - side / 2,
-      };
-  const box = {
-    ...row,
-    width: narrow ? 44 : width,
-    height: isUpright && hasSwitch ? row.height / 2 : row.height,
-  };
-  // While the stores are the options of a question, a click on one answers it.
-  const isOption = ['option', 'chosen'].includes(options.tags?.[node]?.look ?? '');
-  const status = overview.heads.find((it) => it.node === node)?.status ?? 'up';
-  return (
-    <div
-      role="rowheader"
-      className="row-head"
-      data-upright={(isUpright && hasSwitch) || undefined}
-      data-low={row.height < 48 || undefined}
-      data-bar={(hasBar && shown === null) || undefined}
-      data-status={status}
-    >
-      <StoreHead {...label} remark={shown} style={styleOf(box)} />
-      {useDetached() === null && !isOption && hasSwitch && (
-        <PowerSwitch
-          store={node}
-          status={status}
-          style={styleOf({ ...power, width: side, height: side })}
-        />
-      )}
-    </div>
   );
 }
 

@@ -35,11 +35,6 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   const hasArrow =
     size === 'line' && log.width > 0 && data.width > 0 && card.amount?.kind !== 'vote';
   const summary = size === 'marks' && card.amount ? '' : (card.amount?.words ?? card.instead);
-  // A card that has not split yet says so beside the cut, where its second disc will be.
-  const isBesideCut = logSpace.x > space.x && logSpace.head.width > 64 && logSpace.height >= 60;
-  const note = isBesideCut
-    ? ({ ...logSpace.head, kind: 'caption', x: shift + 6, y: 0 } as const)
-    : space.note;
   return (
     <StoreCard
       {...cellOf(props)}
@@ -79,12 +74,28 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
         {props.borders.map((x) => (
           <i key={x} className="replica-border" style={{ left: x - box.x }} />
         ))}
-        {hasCard && <ReplicaNote {...props} space={{ ...space, note }} />}
+        {hasCard && <ReplicaNote {...props} space={{ ...space, note: notePlace(props) }} />}
       </div>
       <CardTiles {...props} />
     </StoreCard>
   );
 }, equalPlain);
+
+/** The least width in which a note is worth more than a tag on the card's border. */
+const NOTE_WIDTH = 120;
+
+function notePlace({ card, box, space, logSpace }: Props): CardSpace['note'] {
+  const { head, height, log, cellWidth, isLogNamed } = logSpace;
+  const shift = logSpace.x - box.x;
+  // A card that has not split yet says so beside the cut, where its second disc will be.
+  if (logSpace.x > space.x && head.width > 64 && height >= 60)
+    return { kind: 'caption', x: shift + 10, y: 0, width: head.width - 14, height: head.height };
+  const used = card.log.findLastIndex(({ state }) => state !== 'missing') + 1;
+  const x = used === 0 ? 0 : card.log.length * cellWidth + 10;
+  return space.note.kind === 'tag' && isLogNamed && log.width - x >= NOTE_WIDTH
+    ? { ...log, kind: 'below', x: shift + log.x + x, width: log.width - x }
+    : space.note;
+}
 
 /** The disc, whose rim is the election timer. It shows the term if there is room, and otherwise a sign for the role. */
 function Role({ card, space, isPlain, hasTimer, hasNumbers }: Props): ReactNode {
@@ -94,7 +105,15 @@ function Role({ card, space, isPlain, hasTimer, hasNumbers }: Props): ReactNode 
   const sign = status === 'leader' ? '★' : asksForVotes(status) ? '?' : '';
   const hasWord =
     size !== 'disc' && size !== 'marks' && head.height - disc.height >= 28 && head.width > 64;
-  const word = fitted(roleWordings(card), [12, 14], head.width - 4);
+  const word = fitted(roleWordings(card), [12, 14], head.width - (disc.width > 0 ? 4 : 14));
+  if (disc.width === 0)
+    return (
+      head.height > 0 && (
+        <span className="role-line" style={{ top: head.height - 20, fontSize: word.size }}>
+          {word.text}
+        </span>
+      )
+    );
   return (
     <div className="replica-role" style={head}>
       <span

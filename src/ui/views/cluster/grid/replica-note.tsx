@@ -34,10 +34,11 @@ interface Props extends CardProps {
   readonly moveWords: string | null;
 }
 
-function noteOf({ card, space: { note, data, size }, moveWords }: Props): Note | null {
+function noteOf({ card, space: { note, data, size, head, disc }, moveWords }: Props): Note | null {
   const { notes, gap, status, lockedKeys, rates = [], amount, behind } = card;
   const role = roleWordings(card);
   const isCaption = note.kind === 'caption';
+  const hasRoleLine = disc.width === 0 && head.height > 0;
   if (moveWords !== null && !asksForVotes(status) && status !== 'down')
     return {
       wordings: [moveWords, ...notes.slice(0, 1), ...role, ''],
@@ -69,6 +70,14 @@ function noteOf({ card, space: { note, data, size }, moveWords }: Props): Note |
       kind: 'lock',
       tone: 'lock',
     };
+  // A card without a disc or a line for its role names it here. A follower's rate of copies gives way to it.
+  const served = rates.at(-1);
+  if (head.height === 0 && status !== 'down' && rates.length > 0)
+    return {
+      wordings: served ? [`${card.role} · ${served}`, ...rates] : role,
+      kind: 'rate',
+      tone: 'plain',
+    };
   const figures = size === 'marks' && amount ? [amount.words] : rates.filter(Boolean);
   if (figures.length > 0)
     return {
@@ -77,7 +86,9 @@ function noteOf({ card, space: { note, data, size }, moveWords }: Props): Note |
       tone: 'plain',
     };
   // The disc shows the role too, so its word is left out rather than cut.
-  return isCaption ? { wordings: [...role, ''], kind: 'role', tone: 'plain' } : null;
+  return isCaption && !hasRoleLine
+    ? { wordings: [...role, ''], kind: 'role', tone: 'plain' }
+    : null;
 }
 
 export function ReplicaNote(props: Props): ReactNode {
@@ -91,6 +102,9 @@ export function ReplicaNote(props: Props): ReactNode {
   // Under traffic, a rate is all that a large card has to say.
   const largest = note?.kind === 'rate' && place === 'below' && space.height >= 96 ? 18 : 14;
   const { text, size } = fitted(note?.wordings ?? [], [width < 110 ? 12 : 13, largest], room);
+  const used = note?.kind === 'note' ? textWidth(text, size, true) : 0;
+  // Where a caption has two lines, the countdown takes the second if the note leaves it free.
+  const timerRoom = wraps && used > 0 ? (used > width ? 0 : width) : room - (used && used + 12);
   const isServing = card.status === 'leader' || card.rates?.at(-1);
   return (
     <p
@@ -102,11 +116,7 @@ export function ReplicaNote(props: Props): ReactNode {
     >
       {/* The countdown comes first, so that a style can hide what follows it. It is drawn last. */}
       {hasTimer && (
-        <Timer
-          card={card}
-          showsAlways={hasNumbers && place === 'below'}
-          room={note?.kind === 'note' ? room - textWidth(text, size, true) - 12 : room}
-        />
+        <Timer card={card} showsAlways={hasNumbers && place === 'below'} room={timerRoom} />
       )}
       {note && (
         <span data-kind={note.kind} data-tone={note.tone} style={{ fontSize: size }}>

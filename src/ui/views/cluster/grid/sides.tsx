@@ -1,10 +1,10 @@
-// Draws a partition in the grid: a caption above each side's rows, and a tear between the sides.
+// Draws a partition in the grid: a frame and a caption for each side's rows, and a tear between the sides.
 
 import { range } from 'd3';
 import { Fragment, type ReactNode } from 'react';
 import { fitting, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import type { Point } from '../../../drawing/geometry.ts';
+import { boundingBox, grown, type Point } from '../../../drawing/geometry.ts';
 import { hasQuestionAhead, useScene } from '../../../state/lesson/scene-store.ts';
 import { boxIn, idOf } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
@@ -19,8 +19,9 @@ export function Sides({
   // Which side has a majority may be the answer to a lesson's question.
   const isSecret = useScene(hasQuestionAhead) && ranges.length === 1;
   const row = boxIn(boxes, plan.stores[0] ?? '');
-  return groups.map(({ captions, company, ability }, i) => {
+  return groups.map(({ captions, company, ability, stores }, i) => {
     const box = boxIn(boxes, idOf.group(i));
+    const frame = boundingBox([box, ...stores.map((store) => boxIn(boxes, store))]);
     const own = isSecret ? captions.slice(-1) : captions;
     const isAlone = box.width === row.width;
     // Where the clients are drawn beside the caption, it need not name them.
@@ -34,6 +35,11 @@ export function Sides({
     const tear = [...edge(middle - 5), ...edge(middle + 5).toReversed()];
     return (
       <Fragment key={i}>
+        <div
+          className="group-frame"
+          style={styleOf(grown(frame, 3))}
+          data-tone={isSecret ? undefined : ability?.tone}
+        />
         <p className="group-caption" style={styleOf(box)} title={wordings[0]}>
           <span>{words}</span>
           {ability && !isSecret && (

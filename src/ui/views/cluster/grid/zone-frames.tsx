@@ -38,7 +38,7 @@ export function Zones({ overview, layout: { boxes }, ZoneMenu }: ShapeProps): Re
     ];
     return (
       <Fragment key={i}>
-        <div className="zone-frame" style={styleOf(grown(frame, PADDING))} />
+        <div className="group-frame" style={styleOf(grown(frame, PADDING))} />
         <div className="group-caption" style={styleOf(caption)}>
           <Label a={zone} b={zone} ZoneMenu={ZoneMenu} className="zone-name" title={captions[0]}>
             {fitting(wordings, 14, room)}

@@ -66,16 +66,17 @@ export function messageOf(
   hasNumbers: boolean,
 ): Message | null {
   const { from, to, region, message: content } = flight;
-  const index = content.type === 'raft' ? content.message.entries.at(-1)?.index : undefined;
+  const { stores, topic } = layout.plan;
+  const { startKey = '' } = layout.ranges.findLast((it) => it.region === region) ?? {};
+  const isWide = boxIn(layout.boxes, idOf.column(startKey)).width >= WIDE_COLUMN;
+  // Under traffic, the entries of a narrow column share one line, or their dots would litter its cards.
+  const hasOwnLine = content.type === 'raft' && (isWide || topic !== 'load');
+  const index = hasOwnLine ? content.message.entries.at(-1)?.index : undefined;
   const lane = routes.between(from, to, region, content.type === 'snapshot-chunk' ? 'data' : index);
   if (lane === null) return null;
   const look = messageStyle(world, flight);
   const tone = flight.doomed === null ? look.tone : 'fault';
-  const { stores, topic } = layout.plan;
-  // Under traffic, the few labels go to the clients' requests and answers.
-  const isCopy = topic === 'load' && content.type === 'raft' && look.tone === 'replication';
-  if (isTick(flight) || (isCopy && flight.heldAt === null))
-    return { flight, lane, tone, words: null, clear: [] };
+  if (isTick(flight)) return { flight, lane, tone, words: null, clear: [] };
   const message = (hasNumbers ? null : look.words) ?? messageLabel(flight.message);
   const words = flight.heldAt === null ? message : t('{message} (held back)', { message });
   const mayCover = followsEachMessage(layout.plan);
@@ -88,12 +89,8 @@ export function messageOf(
   const [first = 0, last = 0] = [from, to]
     .map((store) => stores.indexOf(store))
     .toSorted((a, b) => a - b);
-  const { startKey = '' } = layout.ranges.findLast((it) => it.region === region) ?? {};
   // A single entry in a wide column does not wait in a gap, because it has only empty cells in its way.
-  const hasFreeWay =
-    content.type === 'raft' &&
-    content.message.entries.length === 1 &&
-    boxIn(layout.boxes, idOf.column(startKey)).width >= WIDE_COLUMN;
+  const hasFreeWay = content.type === 'raft' && content.message.entries.length === 1 && isWide;
   const passed = isBetweenRows && !hasFreeWay ? rows.slice(first, last + 1) : [];
   const gaps = pairs(passed, (above, below) => (above.y + above.height + below.y) / 2);
   return { flight, lane, tone, words, clear: [margin, 1 - margin], mayCover, gaps };

@@ -63,6 +63,8 @@ export function MessageLayer(props: Props): ReactNode {
     (hidesReports &&
       (flight.kind.startsWith('pd') || isBackground(flight.message)) &&
       isTick(flight)) ||
+    // Under traffic, heartbeats would be lost among the requests.
+    (layout.plan.topic === 'load' && !hasTool && isTick(flight)) ||
     (isGrid && !hasTool && !isInScene && isStoreErrand(flight, layout.plan.stores));
   const routine = useRef<readonly Flight[]>([]);
   const { flights } = useVisible(NOTHING, (now) => {

@@ -3,7 +3,7 @@
 
 import { memo, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
-import { fitted, fitting } from '../../../../language/text-width.ts';
+import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { KeyWaits } from '../../../../projections/pictures/cluster/traffic-picture.ts';
 import {
@@ -31,8 +31,6 @@ interface Props {
   readonly queued: number;
   readonly keyWaits: KeyWaits;
   readonly isMarked: boolean;
-  /** Wordings of what the store is doing, which is shown while its queue is too short for a count. */
-  readonly work: readonly string[];
 }
 
 export const Queue = memo(function Queue(props: Props): ReactNode {
@@ -49,9 +47,8 @@ export const Queue = memo(function Queue(props: Props): ReactNode {
   ];
   const keyLabel =
     hasKeyCount && (hasRoomForBoth || !hasCount) ? fitting(keyWordings, 12, box.width) : '';
-  const work = fitted([...props.work, ''], [12, 14], box.width + 6);
   const isLabeled = hasCount || keyLabel !== '';
-  const height = box.height - (hasCount && keyLabel !== '' ? 2 : 1) * LINE - 2;
+  const height = box.height - (Number(hasCount) + Number(keyLabel !== '')) * LINE - 2;
   const pile = pileOf(queued + keyWaits.count, box.width - 4, height);
   const points = pile.dots.map(({ x, y }) => ({ x: box.width - 2 + x, y: 2 + height / 2 + y }));
   const side = pile.pitch * 0.65;
@@ -103,7 +100,6 @@ export const Queue = memo(function Queue(props: Props): ReactNode {
             </b>
           )}
           {keyLabel !== '' && <b className="key-count">{keyLabel}</b>}
-          {!isLabeled && <small style={{ fontSize: work.size }}>{work.text}</small>}
         </span>
       </TrafficWhy>
     </div>

@@ -14,33 +14,48 @@ import { FULL } from '../../../../projections/state/bottleneck.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { boundingBox, type Box } from '../../../drawing/geometry.ts';
 import { useDetached } from '../../../state/selection/detached.ts';
-import { COLUMN_HEAD, COST_NOTE, NAME_WIDTH } from '../grid/grid-layout.ts';
-import { boxIn, idOf, isNarrow } from '../layout/layout.ts';
+import { COLUMN_HEAD, COST_NOTE, NAME_WIDTH, queueStart } from '../grid/grid-layout.ts';
+import { ROOMY_ROW } from '../grid/row-head.tsx';
+import { boxIn, idOf, isNarrow, type PicturePlan } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
 import { styleOf } from '../parts/place.ts';
 import { LONG_QUEUE, Queue } from './queue.tsx';
 
-/** A row that is at least this tall has a larger bar, with the percentage below it. */
-const TALL_ROW = 88;
-const TALL_BAR = 13;
+/** The width of the percentage after a bar, with its gap. */
+const PERCENT = 44;
+const EDGE_BAR = 4;
+
+/** A bar lies in the line of its store's name. On a phone it moves below the name, or to the row's edge. */
+function barIn(row: Box, plan: PicturePlan, hasRemark: boolean, isDetached: boolean): Box {
+  const end = row.x + queueStart(plan);
+  const middle = row.y + row.height / 2;
+  const x = row.x + (isNarrow(plan.width) ? 8 : NAME_WIDTH.beforeBar);
+  if (!isNarrow(plan.width))
+    return { x, y: middle - (hasRemark ? 15 : 7), width: end - x - PERCENT, height: 14 };
+  // A detached picture has no power switches, which leaves room for the percentage.
+  return isDetached && !hasRemark
+    ? { x, y: middle + 11, width: end - x - PERCENT, height: 8 }
+    : { x, y: row.y + row.height - EDGE_BAR, width: end - x - 8, height: EDGE_BAR };
+}
 
 export function StoreLoads({
   overview: { traffic, heads },
   layout: { plan, boxes },
 }: DrawnCluster): ReactNode {
-  // A detached picture has no power switches, which leaves room for the bars even if it is narrow.
   const isDetached = useDetached() !== null;
   if (!traffic?.cost) return null;
   const narrow = isNarrow(plan.width);
-  const names = narrow ? NAME_WIDTH.phone : NAME_WIDTH.usual;
+  const queueX = queueStart(plan);
   const rows = boundingBox(plan.stores.map((store) => boxIn(boxes, store)));
   const note = { ...rows, y: rows.y + rows.height + 2, height: COST_NOTE };
-  const labelY = boxIn(boxes, idOf.column(plan.ranges[0]?.startKey ?? '')).y + COLUMN_HEAD - 19;
+  const labelY = boxIn(boxes, idOf.column(plan.ranges[0]?.startKey ?? '')).y + COLUMN_HEAD - 20;
   const longest = Math.max(...Object.values(traffic.stores).map(({ waiting }) => waiting));
   return (
     <div className="store-loads">
       <div aria-hidden="true">
-        <p style={{ left: rows.x + 8, top: labelY }}>{t('Busy')}</p>
+        <p style={{ left: rows.x + (narrow ? 8 : NAME_WIDTH.beforeBar), top: labelY }}>
+          {t('Busy')}
+        </p>
         <p style={{ right: plan.width - rows.x - plan.storeHead + 8, top: labelY }}>
           {t('Waiting')}
         </p>
@@ -48,20 +63,10 @@ export function StoreLoads({
       {Object.entries(traffic.stores).map(([store, load]) => {
         const row = boxIn(boxes, store);
         const { work = [], remark } = heads.find(({ node }) => node === store) ?? {};
-        const height = Math.min(row.height - 2, 64);
+        const height = Math.min(row.height - 2, 80);
         const y = row.y + (row.height - height) / 2;
-        const isTall = row.height >= TALL_ROW && !narrow;
-        // A fault or a refusal takes the line below the store's name, so the bar moves to the row's edge.
-        const isLineTaken = Boolean(remark) || work[0]?.kind === 'refused';
-        const bar =
-          isLineTaken || (narrow && !isDetached)
-            ? { x: row.x + 8, y: row.y + row.height - 4, width: names - 16, height: 4 }
-            : {
-                x: row.x + 8,
-                y: row.y + row.height / 2 + (row.height < 48 ? 7 : 11),
-                width: names - (isTall ? 16 : 54),
-                height: isTall ? TALL_BAR : 8,
-              };
+        const hasRemark =
+          Boolean(remark) || work[0]?.kind === 'refused' || (!narrow && row.height >= ROOMY_ROW);
         return (
           <Fragment key={store}>
             <Queue
@@ -69,10 +74,9 @@ export function StoreLoads({
               queued={load.waiting}
               keyWaits={load.keyWaits}
               isMarked={load.waiting >= Math.min(LONG_QUEUE, longest)}
-              work={work.filter(({ kind }) => kind === 'work').map(({ words }) => words)}
-              box={{ x: row.x + names, y, width: plan.storeHead - names - 6, height }}
+              box={{ x: row.x + queueX, y, width: plan.storeHead - queueX - 6, height }}
             />
-            <Bar store={store} traffic={load} box={bar} />
+            <Bar store={store} traffic={load} box={barIn(row, plan, hasRemark, isDetached)} />
           </Fragment>
         );
       })}
@@ -99,12 +103,11 @@ const Bar = memo(function Bar({ store, traffic, box }: BarProps): ReactNode {
       aria-label={storeWords(store, traffic)}
       data-mark="busy"
       data-of={store}
-      data-tall={box.height === TALL_BAR || undefined}
       data-names="mark:busy"
     >
       <i style={{ width: `${serving}%` }} />
       <i style={{ width: `${copying}%` }} />
-      {box.height > 4 && (
+      {box.height > EDGE_BAR && (
         <span data-full={busy >= FULL * 100 || undefined}>{percentWords(busy)}</span>
       )}
     </div>
