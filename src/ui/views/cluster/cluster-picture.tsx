@@ -15,7 +15,7 @@ import type { Size } from '../../components/use-size.ts';
 import { px } from '../../drawing/place.ts';
 import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { ClusterDrawing } from './cluster-drawing.tsx';
-import { logHolder } from './held-logs.ts';
+import { cardHolder } from './held-cards.ts';
 import type { PicturePlan } from './layout/layout.ts';
 import type { PictureOptions } from './parts/picture-options.ts';
 import type { OpenColumns, PictureShape } from './parts/picture-shape.ts';
@@ -156,8 +156,8 @@ function PlannedPicture(props: PlannedProps): ReactNode {
     inUse: overview.inUse,
     chosen: attention.keys,
   };
-  const holdsLogs = props.isBusy && traffic !== null;
-  const holdLogs = useMemo(() => (holdsLogs ? logHolder() : null), [holdsLogs]);
+  const holdsCards = props.isBusy && traffic !== null;
+  const holdCards = useMemo(() => (holdsCards ? cardHolder() : null), [holdsCards]);
   const model = usePacedModel(
     props.isThrottled,
     (world, now) => {
@@ -169,8 +169,10 @@ function PlannedPicture(props: PlannedProps): ReactNode {
           tiles: Math.min(mostTiles, Math.max(usual.tiles, plan.shape === 'ring' ? leastTiles : 0)),
         };
       };
-      const cards = cardsOn(topic, world, now, cardsOf(world, now, { ...cardOptions, capacityOf }));
-      return favorsLeaders ? withEmphasis(cards) : (holdLogs?.(cards, now) ?? cards);
+      const read = () =>
+        cardsOn(topic, world, now, cardsOf(world, now, { ...cardOptions, capacityOf }));
+      if (holdCards !== null) return holdCards(now, overview, [...capacities], read);
+      return favorsLeaders ? withEmphasis(read()) : read();
     },
     [
       topic,
@@ -178,7 +180,7 @@ function PlannedPicture(props: PlannedProps): ReactNode {
       mostTiles,
       leastTiles,
       favorsLeaders,
-      holdLogs,
+      holdCards,
       ...Object.values(cardOptions),
     ],
   );

@@ -103,7 +103,7 @@ function withRate({ width, height }: Size): Inside {
   const body = { x: 7, width: width - 14 };
   return {
     head: { width, height: roleLine && y },
-    disc: { x: 0.75 * width, y: 0, width: 0, height },
+    disc: { x: width - 14, y: 0, width: 0, height },
     log: { ...body, y: y + 1, height: marks },
     cellWidth: MARK_WIDTH,
     isLogNamed: false,
@@ -270,8 +270,8 @@ export function cardSpace(plan: PicturePlan, startKey: Bytes): CardSpace {
   const gutter = isWide
     ? clamp(isNarrow(plan.width) ? 10 : 18, (column.width - 640) * 0.6, 116)
     : 0;
-  // Requests enter a narrow column from the left, where its name begins, so that their line seems no neighbor's.
-  const inlet = plan.topic === 'load' && size === 'marks' ? INLET : 0;
+  // Under traffic, requests enter from the left, where the column's name begins and the stores' queues are.
+  const inlet = plan.topic === 'load' && (isWide || size === 'marks') ? INLET : 0;
   const x = column.x + gutter + inlet;
   const margin = isWide ? 12 : size === 'marks' && !plan.isKeysOnly && inlet === 0 ? 8 : 3;
   const width = column.x + column.width - x - margin;

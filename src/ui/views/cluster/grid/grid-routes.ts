@@ -98,13 +98,18 @@ export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
     }),
   ];
   const first = boxIn(boxes, stores[0] ?? '');
+  // Under traffic, a client's link runs past the queues, so its label goes above their heading.
+  const corner = plan.topic === 'load' ? [{ ...first, y: plan.laneY, width: storeHead }] : [];
+  const headings = corner.map((box) => ({ ...box, y: first.y - 20, height: 20 }));
   const gutters = ranges
     .map(({ startKey }) => cardSpace(plan, startKey))
     // Left of the first column, a label may also reach in between the stores' names.
     .filter(({ gutter }, i) => gutter >= (i === 0 ? 1 : 60))
     .map(({ x, gutter }) => ({ ...first, x: x - gutter, width: gutter }));
-  return routesAlong(plan, { between, link }, occupied, [
-    { ...first, x: 0, width: first.x },
-    ...gutters,
-  ]);
+  return routesAlong(
+    plan,
+    { between, link },
+    [...occupied, ...headings],
+    [{ ...first, x: 0, width: first.x }, ...corner, ...gutters],
+  );
 }

@@ -81,7 +81,7 @@ function noteOf({ card, space: { note, data, size, head, disc }, moveWords }: Pr
   const figures = size === 'marks' && amount ? [amount.words] : rates.filter(Boolean);
   if (figures.length > 0)
     return {
-      wordings: [...figures, ...(rates.includes('') ? role : [])],
+      wordings: [...figures, ...(rates.includes('') ? [''] : [])],
       kind: 'rate',
       tone: 'plain',
     };
@@ -97,8 +97,11 @@ export function ReplicaNote(props: Props): ReactNode {
   const note = noteOf(props);
   // A caption beside the disc can wrap onto a second line.
   const wraps = place === 'caption' && height >= 34;
+  // A rate does not wrap, and leaves the first line to the role.
+  const namesRole = wraps && note?.kind === 'rate';
   const room =
-    (wraps ? 1.6 * width : width) - (note?.kind === 'lock' ? 18 : place === 'tag' ? 14 : 0);
+    (wraps && !namesRole ? 1.6 * width : width) -
+    (note?.kind === 'lock' ? 18 : place === 'tag' ? 14 : 0);
   // Under traffic, a rate is all that a large card has to say.
   const largest = note?.kind === 'rate' && place === 'below' && space.height >= 96 ? 18 : 14;
   const { text, size } = fitted(note?.wordings ?? [], [width < 110 ? 12 : 13, largest], room);
@@ -117,6 +120,11 @@ export function ReplicaNote(props: Props): ReactNode {
       {/* The countdown comes first, so that a style can hide what follows it. It is drawn last. */}
       {hasTimer && (
         <Timer card={card} showsAlways={hasNumbers && place === 'below'} room={timerRoom} />
+      )}
+      {namesRole && (
+        <span data-kind="role" data-tone="plain">
+          {card.role}
+        </span>
       )}
       {note && (
         <span data-kind={note.kind} data-tone={note.tone} style={{ fontSize: size }}>
