@@ -93,7 +93,9 @@ function gridProblems(drawn: DrawnCluster): string[] {
     const own = card.parts.map(({ range }) => boxes.get(idOf.column(range))!);
     const right = own.at(-1)!.x + own.at(-1)!.width;
     const parts: Named[] = [
-      [`the disc of ${id}`, { ...disc, x: x + disc.x, y: box.y + disc.y }],
+      ...(disc.width > 0
+        ? [[`the disc of ${id}`, { ...disc, x: x + disc.x, y: box.y + disc.y }] as const]
+        : []),
       ...(log.width > 0 && cells.width > 0 ? [[`the log of ${id}`, cells] as const] : []),
       ...namedIn(drawn, tileIds(card)),
     ];

@@ -13,12 +13,15 @@ import { PowerSwitch } from './power-switch.tsx';
 /** In a lower row, a store's bar has to say what it works on, because words would crowd it. */
 export const ROOMY_ROW = 56;
 
+/** The width of the percentage after a bar, with its gap. A queue's label may run below it. */
+export const PERCENT = 44;
+
 /** Whether the store's processor has a bar in the line of its name. */
 const hasBar = ({ overview, layout }: DrawnCluster): boolean =>
   Boolean(overview.traffic?.cost) && !isNarrow(layout.plan.width);
 
 export const remarkWidth = (drawn: DrawnCluster): number =>
-  (hasBar(drawn) ? queueStart(drawn.layout.plan) : NAME_WIDTH.usual) - 12;
+  (hasBar(drawn) ? queueStart(drawn.layout.plan) - PERCENT : NAME_WIDTH.usual) - 12;
 
 /** The name and the switch are side by side or, in a narrow header, one above the other. */
 export function RowHead(props: ShapeProps & { readonly label: StoreCaption }): ReactNode {

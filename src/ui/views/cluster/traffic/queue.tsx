@@ -28,13 +28,15 @@ const MIN_OUTLINED_PITCH = 10;
 interface Props {
   readonly store: NodeId;
   readonly box: Box;
+  /** The width for its labels, which may reach out of the box to the left. */
+  readonly labelWidth: number;
   readonly queued: number;
   readonly keyWaits: KeyWaits;
   readonly isMarked: boolean;
 }
 
 export const Queue = memo(function Queue(props: Props): ReactNode {
-  const { store, box, queued, keyWaits } = props;
+  const { store, box, labelWidth, queued, keyWaits } = props;
   const hasTool = useViewer(({ tool }) => tool !== null);
   const hasKeyCount = keyWaits.count >= COUNTED;
   const hasRoomForBoth = box.height >= 3 * LINE;
@@ -46,7 +48,7 @@ export const Queue = memo(function Queue(props: Props): ReactNode {
     `${keyWaits.count}`,
   ];
   const keyLabel =
-    hasKeyCount && (hasRoomForBoth || !hasCount) ? fitting(keyWordings, 12, box.width) : '';
+    hasKeyCount && (hasRoomForBoth || !hasCount) ? fitting(keyWordings, 12, labelWidth) : '';
   const isLabeled = hasCount || keyLabel !== '';
   const height = box.height - (Number(hasCount) + Number(keyLabel !== '')) * LINE - 2;
   const pile = pileOf(queued + keyWaits.count, box.width - 4, height);
@@ -96,7 +98,7 @@ export const Queue = memo(function Queue(props: Props): ReactNode {
         <span aria-hidden="true">
           {hasCount && (
             <b data-full={queued >= LONG_QUEUE || undefined}>
-              {fitting([waitingWords(queued), `${queued}`], 14, box.width)}
+              {fitting([waitingWords(queued), `${queued}`], 14, labelWidth)}
             </b>
           )}
           {keyLabel !== '' && <b className="key-count">{keyLabel}</b>}

@@ -15,14 +15,12 @@ import type { NodeId } from '../../../../tikv/ids.ts';
 import { boundingBox, type Box } from '../../../drawing/geometry.ts';
 import { useDetached } from '../../../state/selection/detached.ts';
 import { COLUMN_HEAD, COST_NOTE, NAME_WIDTH, queueStart } from '../grid/grid-layout.ts';
-import { ROOMY_ROW } from '../grid/row-head.tsx';
+import { PERCENT, ROOMY_ROW } from '../grid/row-head.tsx';
 import { boxIn, idOf, isNarrow, type PicturePlan } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
 import { styleOf } from '../parts/place.ts';
 import { LONG_QUEUE, Queue } from './queue.tsx';
 
-/** The width of the percentage after a bar, with its gap. */
-const PERCENT = 44;
 const EDGE_BAR = 4;
 
 /** A bar lies in the line of its store's name. On a phone it moves below the name, or to the row's edge. */
@@ -46,6 +44,7 @@ export function StoreLoads({
   if (!traffic?.cost) return null;
   const narrow = isNarrow(plan.width);
   const queueX = queueStart(plan);
+  const width = plan.storeHead - queueX - 6;
   const rows = boundingBox(plan.stores.map((store) => boxIn(boxes, store)));
   const note = { ...rows, y: rows.y + rows.height + 2, height: COST_NOTE };
   const labelY = boxIn(boxes, idOf.column(plan.ranges[0]?.startKey ?? '')).y + COLUMN_HEAD - 20;
@@ -65,8 +64,8 @@ export function StoreLoads({
         const { work = [], remark } = heads.find(({ node }) => node === store) ?? {};
         const height = Math.min(row.height - 2, 80);
         const y = row.y + (row.height - height) / 2;
-        const hasRemark =
-          Boolean(remark) || work[0]?.kind === 'refused' || (!narrow && row.height >= ROOMY_ROW);
+        const isRoomy = !narrow && row.height >= ROOMY_ROW;
+        const hasRemark = Boolean(remark) || work[0]?.kind === 'refused' || isRoomy;
         return (
           <Fragment key={store}>
             <Queue
@@ -74,7 +73,8 @@ export function StoreLoads({
               queued={load.waiting}
               keyWaits={load.keyWaits}
               isMarked={load.waiting >= Math.min(LONG_QUEUE, longest)}
-              box={{ x: row.x + queueX, y, width: plan.storeHead - queueX - 6, height }}
+              box={{ x: row.x + queueX, y, width, height }}
+              labelWidth={width + (isRoomy ? PERCENT : 0)}
             />
             <Bar store={store} traffic={load} box={barIn(row, plan, hasRemark, isDetached)} />
           </Fragment>

@@ -61,11 +61,8 @@ test('an overloaded leader has the only queue, and its followers are half busy w
     'width: 50%;',
   ]);
   expect(page.texts('.store-bar [data-full]')).toEqual(['100%']);
-  expect(page.texts('.store-queue')).toEqual([
-    expect.stringMatching(/^\d+ wait/),
-    'copying',
-    'copying',
-  ]);
+  expect(page.texts('.store-queue')).toEqual([expect.stringMatching(/^\d+ wait/), '', '']);
+  expect(page.texts('.row-head .remark')).toEqual(['serving', 'copying', 'copying']);
   // Allow 9 to 11, because jitter can shift a response into a neighboring second.
   expect(page.texts('.replica-note [data-kind=rate]')).toEqual([
     expect.stringMatching(/^serves (9|10|11) a second/),
