@@ -100,18 +100,19 @@ export function overlappingTexts(page: Page): Promise<string[]> {
 }
 
 /**
- * Lists the text in the cluster picture that is cut short with an ellipsis, by CSS or by a card that lacks the room. What
- * a client is doing may be cut, because it quotes keys and values of any length.
+ * Lists the text in the cluster picture that is cut short with an ellipsis, by CSS or by a card that lacks the room.
  */
 export const truncatedTexts = (page: Page): Promise<string[]> =>
   page
-    .locator('.cluster-picture :not(.actor-head)')
+    .locator('.cluster-picture *')
     .evaluateAll((all) =>
       all
         .filter((it) =>
           it.matches('.replica-note > :not([data-kind=lock]), .role-word, .column-state')
             ? it.textContent.endsWith('…')
-            : it.scrollWidth > it.clientWidth && getComputedStyle(it).textOverflow === 'ellipsis',
+            : it.matches('.actor-main')
+              ? it.scrollHeight > it.clientHeight + 1
+              : it.scrollWidth > it.clientWidth && getComputedStyle(it).textOverflow === 'ellipsis',
         )
         .map((it) => `“${it.textContent}” is truncated`),
     );

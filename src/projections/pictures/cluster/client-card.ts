@@ -23,7 +23,7 @@ import type { World } from '../../state/world.ts';
 import { txnState } from '../../topics/transactions/transaction.ts';
 import { isOutOfReach, lockWaits, silentNode } from './client-waits.ts';
 import { clipBytes } from './entry-label.ts';
-import type { ClientCard, ClientStep } from './parts.ts';
+import { saying, type Caption, type ClientCard, type ClientStep } from './parts.ts';
 import { keysNamed } from '../../topics/transactions/stages.ts';
 import {
   failureNote,
@@ -42,20 +42,17 @@ const NO_WORK = { startTs: null, steps: [], waits: [], keys: [] } as const;
 const RESULT_SHOWN_FOR: Micros = 3_000_000;
 /** A request that has been open for this long is shown as late. This affects only the display, not the retries. */
 const LATE_AFTER: Micros = 3_000_000;
-const MAX_CAPTION = 44;
 const MAX_ANSWER = 32;
 
 export function clientCard(world: World, node: NodeId, now: Micros): ClientCard {
   const status = world.nodes[node]?.status ?? 'down';
   const client = world.clients[node];
-  const work = (client && workOf(world, client, now)) ?? {
-    ...NO_WORK,
-    doing: cutWords(world, node) ?? t('is idle'),
-  };
+  const found = client && workOf(world, client, now);
+  const work: ClientWork = found ?? { ...NO_WORK, ...saying(t('is idle')), phase: 'idle' };
   // A finished transaction stays on the card for a long time. If the client is now cut off, say that instead.
-  const cut = work.startTs !== null && client?.open.length === 0 ? cutWords(world, node) : null;
+  const isAtRest = !found || (work.startTs !== null && client.open.length === 0);
   const stopped = status === 'paused' ? t('is paused') : t('is down');
-  const doing = status === 'up' ? (cut ?? work.doing) : stopped;
+  const fault = status === 'up' ? isAtRest && cutWords(world, node) : stopped;
   // Show “no answer” only for a running client. A paused client may have an answer that it has not read yet.
   const waits = work.waits.filter(({ kind }) => status === 'up' || kind !== 'no-answer');
   const isLate = now - (client?.open.at(-1)?.startedAt ?? now) >= LATE_AFTER;
@@ -68,7 +65,7 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
     status,
     waits,
     isLate,
-    doing: clippedToLetters(doing, MAX_CAPTION),
+    ...(fault && { ...saying(fault), phase: work.phase === 'busy' ? 'busy' : undefined }),
   };
 }
 
@@ -109,15 +106,16 @@ function workOf(
     return programWork(world, world.program.newest);
   const isOld =
     endedAt <= Math.max(now - RESULT_SHOWN_FOR, load?.since ?? 0) && txn?.endedAt !== null;
-  if (load !== null && (isOld || operation === undefined))
+  if (load !== null && (isOld || operation === undefined)) {
+    const kind = loadName(load.load);
+    const { rate } = load.load;
     return {
       ...NO_WORK,
+      ...saying(t('runs a load: {kind}, {rate} a second', { kind, rate }), t('runs a load')),
       steps: [loadStep(open, now)],
-      doing: t('runs a load: {kind}, {rate} a second', {
-        kind: loadName(load.load),
-        rate: load.load.rate,
-      }),
+      phase: 'busy',
     };
+  }
   if (operation === undefined || (isOld && isLoadOp(ended.at(-1)?.op ?? 0))) return null;
   if (isOutdated(world, operation)) return null;
   if (isStaleRead(operation.request)) return staleWork(world, operation);
@@ -149,7 +147,7 @@ function loadStep([oldest]: readonly Operation[], now: Micros): ClientStep {
 function withoutSetup(work: ClientWork, txn: TrackedTxn): ClientWork {
   if (txn.name !== SETUP_TXN || txnState(txn) !== 'done' || txn.buffer.length === 0) return work;
   const doing = t('wrote {keys}', { keys: fewKeys(txn.buffer.map(([key]) => key)) });
-  return { ...work, doing, steps: [clientStep(t('done'), 'done')] };
+  return { ...work, ...saying(doing), steps: [clientStep(t('done'), 'done')] };
 }
 
 function belongsTo({ op, request, endedAt, abandoned }: Operation, txn: TrackedTxn): boolean {
@@ -161,7 +159,9 @@ function belongsTo({ op, request, endedAt, abandoned }: Operation, txn: TrackedT
 /** Shows an external program's RPC. Loom sees only the program's individual calls, so the card shows one at a time. */
 export function programWork(world: World, call: ProgramRpc): ClientWork {
   const outcome = requestStatusOf(call);
-  const work = { ...NO_WORK, doing: t('called {rpc}', { rpc: call.rpc }) };
+  const { rpc } = call;
+  // A program's calls follow each other too quickly for its card to rest between them.
+  const work = { ...NO_WORK, ...saying(t('called {rpc}', { rpc }), rpc), phase: 'busy' } as const;
   if (outcome === 'open') return { ...work, steps: [waitingStep(call.to)] };
   const words = clippedToLetters(programAnswerWords(world, call), MAX_ANSWER);
   const step = outcome === 'ok' ? clientStep(t('done'), 'done') : clientStep(t('failed'), 'failed');
@@ -174,9 +174,10 @@ const waitingStep = (node: NodeId): ClientStep =>
 function requestWork(world: World, operation: Operation): ClientWork {
   const { request, client, endedAt } = operation;
   const space = spaceOfRequest(request);
-  const work = {
+  const work: ClientWork = {
     ...NO_WORK,
-    doing: requestCaption(operation),
+    ...requestCaption(operation),
+    phase: endedAt === null ? 'busy' : undefined,
     keys: keysNamed(request).map((key) => ({ space, key }) as const),
     steps: [requestStep(operation)],
   };
@@ -215,7 +216,7 @@ function staleWork(world: World, operation: Operation): ClientWork {
   const words = t('{answer}, after {time}', { answer, time: duration(endedAt - startedAt) });
   return {
     ...work,
-    steps: [...refusals, { words, shortWords: clippedToLetters(answer, 10), state: 'done' }],
+    steps: [...refusals, { words, shortWords: answer, state: 'done' }],
     waits: servedAloneBy(operation)
       .filter((node) => !isOutOfReach(world, operation.client, node))
       .map((node) => ({ kind: 'served', words: t('answered alone'), step, node })),
@@ -226,21 +227,23 @@ function staleWork(world: World, operation: Operation): ClientWork {
  * Returns the card's caption for a request, such as “reads ann”. Once the request has ended, the caption is a neutral
  * label, such as “read: ann”, because the outcome is shown elsewhere.
  */
-function requestCaption({ request, endedAt }: Operation): string {
+function requestCaption({ request, endedAt }: Operation): Caption {
   const isOpen = endedAt === null;
   if (request.type === 'put') {
     const key = clipBytes(request.key);
     const value = clipBytes(request.value);
-    return isOpen
+    const doing = isOpen
       ? t('writes {key} = {value}', { key, value })
       : t('write: {key} = {value}', { key, value });
+    return saying(doing, `${key} = ${value}`, key);
   }
   if (request.type === 'get' || request.type === 'batch-get' || request.type === 'read') {
     const keys = fewKeys(keysNamed(request));
-    if (isStaleRead(request)) return t('stale read: {keys}', { keys });
-    return isOpen ? t('reads {keys}', { keys }) : t('read: {keys}', { keys });
+    const doing = isOpen ? t('reads {keys}', { keys }) : t('read: {keys}', { keys });
+    return saying(isStaleRead(request) ? t('stale read: {keys}', { keys }) : doing, keys);
   }
-  return t('request: {operation}', { operation: requestWords(request) });
+  const operation = requestWords(request);
+  return saying(t('request: {operation}', { operation }), operation);
 }
 
 function requestStep(operation: Operation): ClientStep {
@@ -275,12 +278,9 @@ function requestStep(operation: Operation): ClientStep {
         const equals = (value: string): string => t('= {value}', { value });
         return clientStep(equals(words), 'done', equals(clipBytes(result.value)));
       }
-      if (result.type === 'read' && result.pairs.length === 2) {
-        const values = result.pairs.map(([, value]) => clipBytes(value));
-        return { words, shortWords: listed(values), state: 'done' };
-      }
+      const values = result.type === 'read' ? result.pairs.map(([, it]) => clipBytes(it)) : [];
       // Avoid `clientStep`, which would capitalize the key or value that the answer begins with.
-      return { words, shortWords: clippedToLetters(words, 10), state: 'done' };
+      return { words, shortWords: listed(values) || words, state: 'done' };
     }
   }
 }

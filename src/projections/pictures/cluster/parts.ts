@@ -114,14 +114,23 @@ export interface WaitLine {
   readonly lock?: { readonly region: RegionId; readonly key: Bytes };
 }
 
-export interface ClientCard {
+export interface Caption {
+  /** The phrase that follows a client's or PD's name, such as “moves 30 from ann to zoe”. */
+  readonly doing: string;
+  /** Complete wordings for narrower cards, from long to short. */
+  readonly shorter: readonly string[];
+}
+
+export const saying = (doing: string, ...shorter: string[]): Caption => ({ doing, shorter });
+
+export interface ClientCard extends Caption {
   /** The client's node ID, or the empty string for an external program that has no node yet. */
   readonly node: NodeId;
   /** The name to display on the card. It defaults to the node's id. */
   readonly name?: string;
   readonly status: NodeStatus;
-  /** The phrase that follows the client's name, such as “moves 30 from ann to zoe”. */
-  readonly doing: string;
+  /** A busy card's words keep changing, and an idle one has nothing to say. The others show a result or a fault. */
+  readonly phase?: 'busy' | 'idle' | undefined;
   /** The start timestamp of the transaction that `steps` describes, or null if there is none. */
   readonly startTs: number | null;
   /** The steps of the client's request or transaction, at most five. The list is empty before the first request. */
@@ -139,11 +148,10 @@ export interface ClientCard {
   readonly keys: readonly MapKey[];
 }
 
-export interface PdCard {
+export interface PdCard extends Caption {
   /** The member that represents PD in the picture. */
   readonly node: NodeId;
   readonly status: NodeStatus;
-  readonly doing: string;
   readonly tone: Tone;
   /** The members of a multi-member PD. Empty if PD is a single node. */
   readonly members: readonly PdMember[];

@@ -20,7 +20,7 @@ import {
   silentNode,
 } from './client-waits.ts';
 import { clipBytes, keysLabel } from './entry-label.ts';
-import type { ClientCard, ClientStep, WaitLine } from './parts.ts';
+import { saying, type Caption, type ClientCard, type ClientStep, type WaitLine } from './parts.ts';
 import {
   isIdle,
   moveStages,
@@ -140,11 +140,20 @@ function workOf(world: World, subject: Subject, stages: readonly TxnStage[]): Cl
   const keys = [...stageKeys].map((key) => ({ space: 'txn', key }) as const);
   const isFinishing =
     txn?.phase === 'committed' && steps[step]?.state === 'running' && silent === null;
-  let doing = move === null ? txnCaption(txn) : moveCaption(move, subject);
-  if (isFinishing) doing = t('was told “committed”');
+  const name = nameWord(txn?.name ?? '');
+  let caption =
+    move === null
+      ? saying(txnCaption(txn), t('transaction {txn}', { txn: name }), name)
+      : moveCaption(move, subject);
+  if (isFinishing) caption = saying(t('was told “committed”'), t('committed'));
   if (txn?.phase === 'undetermined')
-    doing = t('does not know if {txn} committed', { txn: nameWord(txn.name) });
-  return { doing, startTs: txn?.startTs ?? null, steps, waits, keys };
+    caption = saying(t('does not know if {txn} committed', { txn: name }), t('outcome unknown'));
+  const isBusy =
+    operation?.endedAt === null ||
+    txn?.endedAt === null ||
+    (txn?.phase === 'committed' && step >= 0);
+  const phase = isBusy ? 'busy' : undefined;
+  return { ...caption, phase, startTs: txn?.startTs ?? null, steps, waits, keys };
 }
 
 /** Lines from a dead client's card to the locks that it left behind. At most two, because more would hide the locks. */
@@ -250,28 +259,21 @@ function progressOf(world: World, subject: Subject, stage: TxnStage): Progress {
 }
 
 /** The caption for a bank transfer. It names the transaction once there is one, because locks and waits use that name. */
-function moveCaption(move: MoveRequest, { operation, txn }: Subject): string {
+function moveCaption(move: MoveRequest, { operation, txn }: Subject): Caption {
   const { amount } = move;
   const from = clipBytes(move.from);
   const to = clipBytes(move.to);
   const isRunning = operation?.endedAt === null;
-  if (txn !== null)
-    return isRunning
-      ? t('moves {amount} from {from} to {to} ({txn})', {
-          amount,
-          from,
-          to,
-          txn: nameWord(txn.name),
-        })
-      : t('transfer {txn}: {amount} from {from} to {to}', {
-          amount,
-          from,
-          to,
-          txn: nameWord(txn.name),
-        });
-  return isRunning
+  const unnamed = isRunning
     ? t('moves {amount} from {from} to {to}', { amount, from, to })
     : t('transfer: {amount} from {from} to {to}', { amount, from, to });
+  const short = [`${amount}: ${from} → ${to}`, `${from} → ${to}`];
+  if (txn === null) return saying(unnamed, ...short);
+  const name = nameWord(txn.name);
+  const named = isRunning
+    ? t('moves {amount} from {from} to {to} ({txn})', { amount, from, to, txn: name })
+    : t('transfer {txn}: {amount} from {from} to {to}', { amount, from, to, txn: name });
+  return saying(named, ...short.map((words) => `${words} (${name})`), ...short, name);
 }
 
 function txnCaption(transaction: TrackedTxn | null): string {

@@ -9,7 +9,7 @@ import {
   termSpans,
 } from '../../../projections/topics/cluster/selectors.ts';
 import { programWork } from '../../../projections/pictures/cluster/client-card.ts';
-import type { ClientCard, Tone } from '../../../projections/pictures/cluster/parts.ts';
+import { saying, type ClientCard, type Tone } from '../../../projections/pictures/cluster/parts.ts';
 import { storeRemark } from '../../../projections/pictures/cluster/remarks.ts';
 import { clientStep } from '../../../projections/pictures/cluster/txn-work.ts';
 import { requestKind } from '../../../projections/topics/programs/request-steps.ts';
@@ -74,12 +74,12 @@ function programCard(world: World, exchange: ProgramRpc | undefined): ClientCard
   const node = world.program?.client ?? world.cluster.program?.client ?? '';
   const status = world.nodes[node]?.status ?? 'up';
   const steps = [clientStep(t('no request yet'), 'to-do')];
-  const idle = { doing: '', steps, startTs: null, waits: [], keys: [] };
+  const idle = { ...saying(''), steps, startTs: null, waits: [], keys: [] };
   return {
     ...(exchange === undefined
       ? idle
       : { ...programWork(world, exchange), doing: t('sent {rpc}', { rpc: exchange.rpc }) }),
-    ...(status !== 'up' && { doing: status === 'paused' ? t('is paused') : t('is down') }),
+    ...(status !== 'up' && saying(status === 'paused' ? t('is paused') : t('is down'))),
     node,
     name: t('Your program'),
     status,

@@ -15,7 +15,7 @@ import { txnOf } from '../../../topics/transactions/transaction.ts';
 import { tsWord } from '../../../topics/transactions/txn-words.ts';
 import { withTiles, type CardModel, type TileModel } from '../cards.ts';
 import { clipBytes } from '../entry-label.ts';
-import type { ClientCard, TileCaption, ClientStep } from '../parts.ts';
+import { saying, type ClientCard, type TileCaption, type ClientStep } from '../parts.ts';
 import { versionsOf } from '../store-keys.ts';
 import { clientStep } from '../txn-work.ts';
 import type { PictureTopic } from './topic.ts';
@@ -126,7 +126,7 @@ function withResolution(world: World, usual: ClientCard): ClientCard {
   // Hide what a client did before this transaction.
   const { open = [], ended = [] } = world.clients[card.node] ?? {};
   if (card.status === 'up' && open.length === 0 && (ended.at(-1)?.endedAt ?? 0) < txn.begunAt)
-    return { ...card, doing: t('is idle'), steps: [], startTs: null };
+    return { ...card, ...saying(t('is idle')), phase: 'idle', steps: [], startTs: null };
   const encounter = txn.met.at(-1);
   const isChecker = encounter?.client === card.node && card.status === 'up';
   if (!isChecker || txn.checked === null || txn.checked === 'committed') return card;
@@ -137,7 +137,7 @@ function withResolution(world: World, usual: ClientCard): ClientCard {
   else if (count === all)
     steps.push(clientStep(t('so it is committed'), 'committed', t('committed')));
   const doing = t('met {key}’s lock, and asked every key', { key: clipBytes(encounter.key) });
-  return { ...card, doing, steps };
+  return { ...card, ...saying(doing, t('asked every key')), steps };
 }
 
 /** Adds `start_ts` as a transaction's first step and, for an async commit, the step at which success was reported. */

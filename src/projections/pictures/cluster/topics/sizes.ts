@@ -5,7 +5,7 @@ import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Region } from '../../../../tikv/raftstore/region.ts';
 import type { World } from '../../../state/world.ts';
 import { type TileModel, withTiles } from '../cards.ts';
-import type { ClientCard, ClientStep } from '../parts.ts';
+import { saying, type ClientCard, type ClientStep } from '../parts.ts';
 import { rangeNames } from '../ranges.ts';
 import type { PictureTopic } from './topic.ts';
 
@@ -31,12 +31,15 @@ function withRegionCache(world: World, card: ClientCard): ClientCard {
       state: isStale(world, region) ? 'running' : 'done',
     };
   });
-  const doing = cached.some((region) => isStale(world, region))
-    ? t('has an outdated map')
-    : t('has {count, plural, =0 {no Region} one {# Region} other {# Regions}} in its map', {
-        count: cached.length,
-      });
-  return { ...card, doing, steps, waits: [], startTs: null };
+  const caption = cached.some((region) => isStale(world, region))
+    ? saying(t('has an outdated map'), t('outdated map'))
+    : saying(
+        t('has {count, plural, =0 {no Region} one {# Region} other {# Regions}} in its map', {
+          count: cached.length,
+        }),
+        ...(cached.length > 0 ? [t('its map')] : []),
+      );
+  return { ...card, ...caption, phase: undefined, steps, waits: [], startTs: null };
 }
 
 /** The variant for students who have not learned about a client's Region cache yet. */

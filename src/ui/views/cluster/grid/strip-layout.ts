@@ -1,61 +1,75 @@
 // Places the clients and PD in a strip above the grid. Busy clients get the room, and idle ones a chip.
 
 import { sum } from 'd3';
-import { textWidth } from '../../../../language/text-width.ts';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
 import type { ClientCard, PdCard } from '../../../../projections/pictures/cluster/parts.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import { captionWidth, pdBoxes, stepsWidth } from '../layout/actors-layout.ts';
+import { captionWidth, isOneLine, pdBoxes, stepsWidth } from '../layout/actors-layout.ts';
 import { idOf, type ActorsPlan } from '../layout/layout.ts';
 
 const GAP = 6;
 const CHIP = 44;
 export const STRIP = { oneLine: 36, twoLines: 56 };
 
+/** Cards grow in these turns. The last two are all or nothing, because a part of their words would leave a card empty. */
+const TURN = { essentials: 0, work: 1, results: 2, faults: 3, routine: 4 };
+
 interface Item {
   readonly id: string;
+  /** It depends on neither the phase nor the words, because it decides how many lines the strip has. */
   readonly least: number;
-  readonly wanted: number;
-  /** Items get the width that they want in this order, lowest first. */
-  readonly turn: number;
+  /** The width that the card asks for in a turn. */
+  readonly wishes: Readonly<Record<number, number>>;
 }
 
-/** Rounds a width up, so that the strip does not move whenever a few letters change. */
-const steady = (width: number): number => Math.ceil(width / 40) * 40;
-
-function clientItem(client: ClientCard, hasTwoLines: boolean): Item {
-  const { node: id, steps, status } = client;
-  const caption = captionWidth(client);
+function clientItem(client: ClientCard, area: Box): Item {
+  const { node: id, name = id, doing, steps, startTs, phase } = client;
+  const caption = captionWidth(name, doing);
+  const chip = Math.max(CHIP, name === id ? 0 : captionWidth(name));
   if (steps.length === 0)
+    return { id, least: chip, wishes: phase === 'idle' ? {} : { [TURN.faults]: caption } };
+  const isInline = isOneLine(area);
+  const least = isInline ? chip + 92 : 120;
+  const holding = (head: number, rest: number): number =>
+    Math.ceil(isInline ? head + rest - 10 : Math.max(head, rest));
+  if (phase !== 'busy')
     return {
       id,
-      least: CHIP,
-      wanted: Math.max(206, steady(caption)),
-      turn: status === 'up' ? 2 : 1,
+      least,
+      wishes: { [TURN.results]: holding(caption, stepsWidth(client, area.height)) },
     };
-  const wanted = hasTwoLines ? Math.max(caption, stepsWidth(steps)) : caption + stepsWidth(steps);
-  return { id, least: hasTwoLines ? 120 : 170, wanted: steady(wanted), turn: 0 };
-}
-
-function pdItem({ doing, members, tone }: PdCard): Item {
-  const least = members.length > 0 ? members.length * 66 + 12 : CHIP;
-  const wanted = Math.max(least, 200, steady(textWidth(doing, 14) + 48));
-  // A move or a fault keeps some words even beside busy clients.
+  // A busy card's words change with every step, so it reserves a typical width instead of measuring them.
+  const full =
+    startTs === null && steps.length === 1
+      ? holding(Math.ceil(caption / 40) * 40, 200)
+      : holding(290, 80 + 110 * steps.length);
   return {
-    id: idOf.pd,
-    least: tone === 'plain' ? least : Math.max(least, 120),
-    wanted,
-    turn: tone === 'plain' ? 1 : 0,
+    id,
+    least,
+    wishes: { [TURN.essentials]: Math.min(full, isInline ? 300 : 190), [TURN.work]: full },
   };
 }
 
+function pdItem({ members, tone }: PdCard, { height }: Box): Item {
+  const least = members.length > 0 ? members.length * 66 + 12 : CHIP;
+  // A lower card has its words beside its name, and a taller one below it.
+  const [brief, routine, full] =
+    height < 44 ? [170, 210, 340] : height < 50 ? [130, 170, 300] : [130, 170, 190];
+  const wishes =
+    tone === 'plain'
+      ? { [TURN.routine]: routine }
+      : { [TURN.essentials]: brief, [TURN.work]: members.length > 0 ? 340 : full };
+  return { id: idOf.pd, least, wishes };
+}
+
 function widthsOf(items: readonly Item[], width: number): number[] {
-  const widths = items.map(({ least }) => least);
-  for (const turn of [0, 1, 2]) {
+  let widths = items.map(({ least }) => least);
+  for (const turn of Object.values(TURN)) {
     const spare = width - sum(widths) - GAP * (items.length - 1);
-    const wishes = items.map((it) => (it.turn === turn ? Math.max(0, it.wanted - it.least) : 0));
-    const share = Math.min(1, spare / Math.max(1, sum(wishes)));
-    wishes.forEach((wish, i) => (widths[i] = (widths[i] ?? 0) + wish * share));
+    const more = widths.map((has, i) => Math.max(0, (items[i]?.wishes[turn] ?? 0) - has));
+    const share = Math.min(1, spare / Math.max(1, sum(more)));
+    if (share === 1 || turn < TURN.faults)
+      widths = widths.map((has, i) => has + (more[i] ?? 0) * share);
   }
   return widths;
 }
@@ -70,17 +84,18 @@ function linesOf(items: readonly Item[], width: number): Item[][] {
   return lines;
 }
 
-/** Whether the busy clients can show all their steps beside their captions. */
-export const fitsInOneLine = ({ clients, pd }: Overview, width: number): boolean =>
-  sum(clients, (it) => (it.steps.length > 0 ? clientItem(it, false).wanted : CHIP) + GAP) <=
-  width - (pd === null ? 0 : pdItem(pd).least);
+/** Whether the clients can show typical steps beside their captions. It ignores their words, so that the rows stay put. */
+export const fitsInOneLine = ({ clients }: Overview, width: number): boolean =>
+  sum(clients, ({ steps }) => (steps.length > 1 ? 700 : steps.length > 0 ? 260 : CHIP) + GAP) +
+    CHIP <=
+  width;
 
 /** `area` has the height of one card. */
 export function planStrip({ clients, pd }: Overview, area: Box): ActorsPlan {
   const height = pd?.members.length ? STRIP.twoLines : area.height;
   const items = [
-    ...clients.map((client) => clientItem(client, height >= STRIP.twoLines)),
-    ...(pd === null ? [] : [pdItem(pd)]),
+    ...clients.map((client) => clientItem(client, { ...area, height })),
+    ...(pd === null ? [] : [pdItem(pd, { ...area, height })]),
   ];
   const lines = linesOf(items, area.width);
   const boxes = lines.flatMap((line, i) => {

@@ -1,13 +1,15 @@
-// Places the clients and PD above the ring, and a client's steps inside its card.
+// Places the clients and PD above the ring, and chooses the words that fit in each card.
 
 import { sum } from 'd3';
-import { textWidth } from '../../../../language/text-width.ts';
+import { textWidth, wrapped } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
 import type {
   ClientCard,
   ClientStep,
   PdCard,
 } from '../../../../projections/pictures/cluster/parts.ts';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
+import { capital } from '../../../../projections/state/format.ts';
 import type { Box, Point } from '../../../drawing/geometry.ts';
 import { clamp, idOf, isNarrow, type ActorsPlan } from './layout.ts';
 import type { Size } from '../../../components/use-size.ts';
@@ -16,7 +18,9 @@ const GAP = 8;
 const NARROWEST_CLIENT = 136;
 /** The maximum width of a lone client's card. At full width it would look like a title. */
 const WIDEST_ALONE = 348;
-export const ACTOR_PADDING = 10;
+const ACTOR_PADDING = 10;
+/** A card's padding and border on both sides. */
+const INSETS = 2 * ACTOR_PADDING + 2;
 const STEP_GAP = 4;
 
 const actorHeight = ({ width, height }: Size): number =>
@@ -84,66 +88,99 @@ export function pdBoxes({ node, members }: PdCard, box: Box): ActorsPlan['boxes'
 /** A card that is lower than this has its caption and its steps in one line. */
 export const isOneLine = ({ height }: Size): boolean => height < 50;
 
-export const captionWidth = ({ node, name = node, doing }: ClientCard): number =>
-  textWidth(`${name}  ${doing}`, 15) + 2 * ACTOR_PADDING;
+/** The width of a card that holds only a name and these words. */
+export const captionWidth = (name: string, words = ''): number =>
+  textWidth(`${name}${words && '  '}${words}`, 15, true) + INSETS;
 
-const stepWidth = (words: string, fontSize = 14): number => textWidth(words, fontSize, true) + 18;
+const stepWidth = (words: string, fontSize: number): number =>
+  textWidth(words, fontSize, true) + 18;
 
-export const stepsWidth = (steps: readonly ClientStep[]): number =>
-  sum(steps, ({ words }) => stepWidth(words) + STEP_GAP) + 2 * ACTOR_PADDING;
+const stepFont = ({ isLarge }: ClientCard, height: number): number =>
+  isLarge ? (height > 60 ? 28 : 22) : 14;
 
-/** Where the steps begin on a card. In one line they follow the caption, which gives way to the current step. */
-export function stepsStart(client: ClientCard, card: Size): number {
-  if (!isOneLine(card)) return 0;
-  const current = client.steps.findLast(({ state }) => state !== 'to-do') ?? client.steps[0];
-  const least = Math.min(stepsWidth(current ? [current] : []), card.width - 44);
-  return Math.min(captionWidth(client) - ACTOR_PADDING, card.width - least);
+/** The width of a card that holds only the client's steps, in full. */
+export const stepsWidth = (client: ClientCard, height: number): number =>
+  sum(client.steps, ({ words }) => stepWidth(words, stepFont(client, height)) + STEP_GAP) + INSETS;
+
+interface PlacedStep {
+  readonly index: number;
+  readonly words: string;
+  readonly state: ClientStep['state'];
+  readonly width: number;
+  readonly fontSize: number;
+}
+
+const lineWidth = (line: readonly PlacedStep[]): number =>
+  sum(line, ({ width }) => width + STEP_GAP) - STEP_GAP;
+
+/** What a client's card shows. Every word is whole: what does not fit is reworded or left out. */
+export interface ClientFace {
+  readonly caption: string;
+  /** Where the steps begin. In one line they follow the caption. */
+  readonly start: number;
+  readonly steps: readonly PlacedStep[];
+}
+
+/** As a card narrows, its caption and its steps get shorter, until only the current step is left. */
+export function clientFace(client: ClientCard, card: Size): ClientFace {
+  const { node, name = node, doing, shorter, steps } = client;
+  const current = Math.max(
+    0,
+    steps.findLastIndex(({ state }) => state !== 'to-do'),
+  );
+  const labeled = (
+    label: (step: ClientStep, index: number) => string,
+    fontSize = stepFont(client, card.height),
+  ): PlacedStep[] =>
+    steps.map((step, index) => {
+      const words = label(step, index);
+      return { index, words, state: step.state, width: stepWidth(words, fontSize), fontSize };
+    });
+  const alone = (line: PlacedStep[]): PlacedStep[] => line.slice(current, current + 1);
+  const long = labeled((it) => it.words);
+  const mixed = labeled((it, i) => (i === current ? it.words : it.shortWords));
+  const short = labeled((it) => it.shortWords);
+  const state = steps[current]?.state;
+  const isStuck = state === 'blocked' || state === 'failed';
+  const choices = [
+    long,
+    mixed,
+    ...(isStuck ? [alone(long), short] : [short, alone(long)]),
+    alone(short),
+    alone(labeled((it) => it.shortWords, 14)),
+    state === 'done' || state === 'committed' ? alone(labeled(() => capital(t('done')), 14)) : [],
+  ];
+  const isBeside = isOneLine(card) && steps.length > 0;
+  const captionBeside = (line: PlacedStep[]): string | undefined =>
+    [doing, ...shorter].find(
+      (words) =>
+        captionWidth(name, words) + (isBeside ? lineWidth(line) + ACTOR_PADDING : 0) <= card.width,
+    );
+  const caption = captionBeside(mixed) ?? captionBeside(alone(long)) ?? '';
+  const start = isBeside ? captionWidth(name, caption) - INSETS + ACTOR_PADDING : 0;
+  const fit = choices.find((line) => start + lineWidth(line) + INSETS <= card.width);
+  return { caption, start, steps: fit ?? [] };
 }
 
 /** The point below one of a client's steps, where its line begins. */
 export function stepAnchor(client: ClientCard, card: Box, step: number): Point {
-  const start = stepsStart(client, card);
-  const chip = placeSteps(client.steps, card.width - start).find(({ index }) => index === step);
-  const x = chip ? start + chip.x + chip.width / 2 : card.width / 2;
+  const { start, steps } = clientFace(client, card);
+  const at = steps.findIndex(({ index }) => index === step);
+  const chip = steps[at];
+  const x = chip
+    ? start + ACTOR_PADDING + lineWidth(steps.slice(0, at + 1)) - chip.width / 2
+    : card.width / 2;
   return { x: card.x + x, y: card.y + card.height };
 }
 
-export interface PlacedStep {
-  readonly index: number;
-  readonly words: string;
-  readonly state: ClientStep['state'];
-  /** Measured from the card's left edge. */
-  readonly x: number;
-  readonly width: number;
-}
-
-/** As a card narrows, its steps get shorter labels, until only the current step is left. */
-export function placeSteps(
-  steps: readonly ClientStep[],
-  cardWidth: number,
-  fontSize = 14,
-): PlacedStep[] {
-  const available = cardWidth - 2 * ACTOR_PADDING;
-  const lastStarted = steps.findLastIndex(({ state }) => state !== 'to-do');
-  const current = Math.max(0, lastStarted);
-  const labeled = (isLong: (index: number) => boolean): Omit<PlacedStep, 'x'>[] =>
-    steps.map((step, index) => {
-      const words = isLong(index) ? step.words : step.shortWords;
-      return { index, words, state: step.state, width: stepWidth(words, fontSize) };
-    });
-  const long = labeled(() => true);
-  const short = labeled(() => false);
-  const alone = long.slice(current, current + 1);
-  const isStuck = alone.some(({ state }) => state === 'blocked' || state === 'failed');
-  const choices = [
-    long,
-    labeled((i) => i === current),
-    ...(isStuck ? [alone, short] : [short, alone]),
-  ];
-  const fit = choices.find((line) => sum(line, ({ width }) => width + STEP_GAP) <= available);
-  return (fit ?? short.slice(current, current + 1)).map((step, i, line) => ({
-    ...step,
-    x: ACTOR_PADDING + sum(line.slice(0, i), ({ width }) => width + STEP_GAP),
-    width: Math.min(available, step.width),
-  }));
+/** Returns PD's longest wording that fits. A tall card has two lines below its name, and a phone's card one. */
+export function pdCaption({ doing, shorter, members }: PdCard, card: Size): string {
+  const isBeside = members.length > 0 || card.height < 44;
+  const width = card.width - (isBeside ? captionWidth('PD', ' ') : INSETS);
+  const most = isBeside || isOneLine(card) ? 1 : 2;
+  const fits = (words: string): boolean => {
+    const lines = wrapped(words, 14.5, width);
+    return lines.length <= most && lines.every((line) => textWidth(line, 14.5) <= width);
+  };
+  return [doing, ...shorter].find(fits) ?? '';
 }

@@ -1,7 +1,6 @@
 // The cards above the stores: each client with the steps of its request, and PD with its members.
 
 import type { ReactNode } from 'react';
-import { fitting, textWidth, wrapped } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { ClientCard, PdCard } from '../../../../projections/pictures/cluster/parts.ts';
 import { nodeName, series } from '../../../../projections/state/format.ts';
@@ -9,13 +8,7 @@ import { PD_NODE } from '../../../../tikv/ids.ts';
 import { useScreenKind } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useInScene } from '../../../state/lesson/scene-store.ts';
-import {
-  ACTOR_PADDING,
-  captionWidth,
-  isOneLine,
-  placeSteps,
-  stepsStart,
-} from '../layout/actors-layout.ts';
+import { captionWidth, clientFace, isOneLine, pdCaption } from '../layout/actors-layout.ts';
 import { boxIn, idOf, type Boxes } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
 import { StoreCard } from '../../../drawing/store-card.tsx';
@@ -23,9 +16,7 @@ import { namesOf, styleOf } from './place.ts';
 import { useSelectedNode } from './store-frames.tsx';
 
 /** Cards narrower than this omit their static labels. */
-const MIN_WIDTH = 116;
-/** Cards narrower than this show only a name. */
-const CHIP_BELOW = 84;
+const MIN_WIDTH = 124;
 
 export const Actors = ({ overview: { clients, pd }, layout }: DrawnCluster): ReactNode => (
   <div role="group" aria-label={t('Clients and the placement driver')}>
@@ -52,36 +43,29 @@ interface ClientProps {
 
 function Client({ client, box, isPlain }: ClientProps): ReactNode {
   const { node, name = node, status, doing, steps } = client;
+  const { caption, start, steps: shown } = clientFace(client, box);
   // On a phone, do not make the transaction a separate button, because the card is too small for two touch targets.
-  const startTs = useScreenKind().phone ? null : client.startTs;
+  const startTs = useScreenKind().phone || shown.length === 0 ? null : client.startTs;
   const isSelected = useSelectedNode() === node;
   const isInline = isOneLine(box);
-  const start = stepsStart(client, box);
-  const isChip = box.width < CHIP_BELOW;
+  const isChip = caption === '' && shown.length === 0;
   const showsPrompt =
-    !useInScene() &&
-    steps.length === 0 &&
-    status === 'up' &&
-    box.width >=
-      (isInline ? captionWidth(client) + textWidth(t('Write or read'), 14) + 22 : MIN_WIDTH);
+    !useInScene() && steps.length === 0 && status === 'up' && !isInline && box.width >= MIN_WIDTH;
   const does = series([doing, ...(startTs === null ? steps.map(({ words }) => words) : [])]);
   const title = t('Client {name}', { name });
   const showsTitle =
-    isPlain && name === node && textWidth(`${title} ${doing}`, 15, true) <= box.width - 30;
-  const fontSize = client.isLarge ? (box.height > 60 ? 28 : 22) : undefined;
-  const chips = placeSteps(steps, box.width - start, fontSize).map(
-    ({ index, words, state, width }) => (
-      <span
-        key={index}
-        className="step-chip ellipsis"
-        style={{ width, fontSize }}
-        data-state={state}
-        data-large={client.isLarge}
-      >
-        {words}
-      </span>
-    ),
-  );
+    isPlain && name === node && start === 0 && captionWidth(title, doing) <= box.width;
+  const chips = shown.map(({ index, words, state, width, fontSize }) => (
+    <span
+      key={index}
+      className="step-chip ellipsis"
+      style={{ width, fontSize: client.isLarge ? fontSize : undefined }}
+      data-state={state}
+      data-large={client.isLarge}
+    >
+      {words}
+    </span>
+  ));
   return (
     <StoreCard
       look={status}
@@ -99,15 +83,15 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
           name === node ? t('Client {name}: {does}', { name, does }) : series([name, does])
         }
         aria-pressed={isSelected}
-        title={doing}
+        title={does}
         disabled={node === ''}
         data-node={node || undefined}
       >
         <span
           className="actor-head ellipsis"
-          style={isInline && steps.length > 0 ? { width: start } : undefined}
+          style={start > 0 && !isChip ? { width: start } : undefined}
         >
-          <strong>{showsTitle ? title : name}</strong> {!isChip && doing}
+          <strong>{showsTitle ? title : name}</strong> {caption}
         </span>
         {startTs === null && !isChip && (
           <span className="actor-steps">
@@ -137,6 +121,7 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
   const selected = useSelectedNode();
   const box = boxIn(boxes, idOf.pd);
   const name = <strong>{nodeName(PD_NODE)}</strong>;
+  const caption = pdCaption(pd, box);
   const card = {
     isNode: true,
     className: 'actor',
@@ -145,11 +130,8 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
     'data-tone': tone,
   };
   if (members.length === 0) {
-    const isChip = box.width < CHIP_BELOW;
-    // Routine activity is not worth an ellipsis.
-    const brief =
-      tone === 'plain' ? fitting([doing, t('planner'), ''], 13.5, box.width - 48) : doing;
-    const hasLines = !isChip && !isOneLine(box);
+    const isChip = caption === '';
+    const hasLines = !isChip && box.height >= 44;
     return (
       <StoreCard
         {...card}
@@ -165,9 +147,9 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
           data-node={pd.node}
         >
           <span className={hasLines ? 'actor-head ellipsis' : 'actor-group ellipsis'}>
-            {name} {hasLines ? box.width >= MIN_WIDTH && t('planner') : !isChip && brief}
+            {name} {hasLines ? box.width >= MIN_WIDTH && t('planner') : caption}
           </span>
-          {hasLines && <span className="actor-doing">{clippedToLines(doing, box)}</span>}
+          {hasLines && <span className="actor-doing">{caption}</span>}
         </button>
       </StoreCard>
     );
@@ -175,7 +157,7 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
   return (
     <StoreCard {...card} look="up" role="group" aria-label={t('PD’s members')} data-names="pd">
       <p className="actor-group ellipsis">
-        {name} {doing}
+        {name} {caption}
       </p>
       {members.map((member) => (
         <button
@@ -194,16 +176,5 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
         </button>
       ))}
     </StoreCard>
-  );
-}
-
-/** Wraps the text onto two lines, and ends the second with an ellipsis if it needs more. */
-function clippedToLines(words: string, { width }: Box): ReactNode {
-  const [first = ''] = wrapped(words, 14, width - 2 * ACTOR_PADDING - 2);
-  return (
-    <>
-      <span className="ellipsis">{first}</span>
-      <span className="ellipsis">{words.slice(first.length)}</span>
-    </>
   );
 }
