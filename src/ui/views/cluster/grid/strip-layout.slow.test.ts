@@ -66,7 +66,9 @@ test.each(SEEDS)('working clients and PD have words that fit, seed %i', async (s
           said.add(caption);
         }
         const news = pdCaption(overview.pd!, boxIn(layout.boxes, idOf.pd));
-        if (overview.pd!.tone !== 'plain')
+        // Beside two clients, a phone has room only for PD's name.
+        const hasRoom = size.width > 1000 || overview.clients[1]!.steps.length === 0;
+        if (overview.pd!.tone !== 'plain' && hasRoom)
           expect(news, `${what}: ${overview.pd!.doing}`).not.toBe('');
         said.add(news);
       }

@@ -4,7 +4,7 @@ import { sum } from 'd3';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
 import type { ClientCard, PdCard } from '../../../../projections/pictures/cluster/parts.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import { captionWidth, isOneLine, pdBoxes, stepsWidth } from '../layout/actors-layout.ts';
+import { captionWidth, isLow, isOneLine, pdBoxes, stepsWidth } from '../layout/actors-layout.ts';
 import { idOf, type ActorsPlan } from '../layout/layout.ts';
 
 const GAP = 6;
@@ -29,14 +29,14 @@ function clientItem(client: ClientCard, area: Box): Item {
   if (steps.length === 0)
     return { id, least: chip, wishes: phase === 'idle' ? {} : { [TURN.faults]: caption } };
   const isInline = isOneLine(area);
-  const least = isInline ? chip + 92 : 120;
+  const least = isInline ? chip + 96 : 96;
   const holding = (head: number, rest: number): number =>
     Math.ceil(isInline ? head + rest - 10 : Math.max(head, rest));
   if (phase !== 'busy')
     return {
       id,
       least,
-      wishes: { [TURN.results]: holding(caption, stepsWidth(client, area.height)) },
+      wishes: { [TURN.results]: holding(caption, stepsWidth(client, area)) },
     };
   // A busy card's words change with every step, so it reserves a typical width instead of measuring them.
   const full =
@@ -50,15 +50,14 @@ function clientItem(client: ClientCard, area: Box): Item {
   };
 }
 
-function pdItem({ members, tone }: PdCard, { height }: Box): Item {
+function pdItem({ members, tone }: PdCard, area: Box): Item {
   const least = members.length > 0 ? members.length * 66 + 12 : CHIP;
   // A lower card has its words beside its name, and a taller one below it.
-  const [brief, routine, full] =
-    height < 44 ? [170, 210, 340] : height < 50 ? [130, 170, 300] : [130, 170, 190];
+  const [brief, routine, full] = isOneLine(area) ? [170, 210, 300] : [130, 170, isLow(area) ? 270 : 190];
   const wishes =
     tone === 'plain'
       ? { [TURN.routine]: routine }
-      : { [TURN.essentials]: brief, [TURN.work]: members.length > 0 ? 340 : full };
+      : { [TURN.essentials]: brief, [TURN.work]: members.length > 0 ? 300 : full };
   return { id: idOf.pd, least, wishes };
 }
 

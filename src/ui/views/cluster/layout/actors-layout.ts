@@ -86,21 +86,24 @@ export function pdBoxes({ node, members }: PdCard, box: Box): ActorsPlan['boxes'
 }
 
 /** A card that is lower than this has its caption and its steps in one line. */
-export const isOneLine = ({ height }: Size): boolean => height < 50;
+export const isOneLine = ({ height }: Size): boolean => height < 44;
+
+/** A card that is lower than this has no room for a third line, or for padding around two. */
+export const isLow = ({ height }: Size): boolean => height < 50;
 
 /** The width of a card that holds only a name and these words. */
 export const captionWidth = (name: string, words = ''): number =>
-  textWidth(`${name}${words && '  '}${words}`, 15, true) + INSETS;
+  textWidth(`${name}  ${words}`, 15, true) + INSETS;
 
 const stepWidth = (words: string, fontSize: number): number =>
-  textWidth(words, fontSize, true) + 18;
+  textWidth(words, fontSize, true) + 16;
 
-const stepFont = ({ isLarge }: ClientCard, height: number): number =>
-  isLarge ? (height > 60 ? 28 : 22) : 14;
+const stepFont = ({ isLarge }: ClientCard, card: Size): number =>
+  !isLarge ? 14 : isLow(card) ? 17 : card.height > 60 ? 28 : 22;
 
 /** The width of a card that holds only the client's steps, in full. */
-export const stepsWidth = (client: ClientCard, height: number): number =>
-  sum(client.steps, ({ words }) => stepWidth(words, stepFont(client, height)) + STEP_GAP) + INSETS;
+export const stepsWidth = (client: ClientCard, card: Size): number =>
+  sum(client.steps, ({ words }) => stepWidth(words, stepFont(client, card)) + STEP_GAP) + INSETS;
 
 interface PlacedStep {
   readonly index: number;
@@ -130,7 +133,7 @@ export function clientFace(client: ClientCard, card: Size): ClientFace {
   );
   const labeled = (
     label: (step: ClientStep, index: number) => string,
-    fontSize = stepFont(client, card.height),
+    fontSize = stepFont(client, card),
   ): PlacedStep[] =>
     steps.map((step, index) => {
       const words = label(step, index);
@@ -147,16 +150,17 @@ export function clientFace(client: ClientCard, card: Size): ClientFace {
     mixed,
     ...(isStuck ? [alone(long), short] : [short, alone(long)]),
     alone(short),
-    alone(labeled((it) => it.shortWords, 14)),
+    ...[14, 12].map((size) => alone(labeled((it) => it.shortWords, size))),
     state === 'done' || state === 'committed' ? alone(labeled(() => capital(t('done')), 14)) : [],
   ];
   const isBeside = isOneLine(card) && steps.length > 0;
-  const captionBeside = (line: PlacedStep[]): string | undefined =>
-    [doing, ...shorter].find(
+  const captionBeside = (line: PlacedStep[], wordings: readonly string[]): string | undefined =>
+    wordings.find(
       (words) =>
         captionWidth(name, words) + (isBeside ? lineWidth(line) + ACTOR_PADDING : 0) <= card.width,
     );
-  const caption = captionBeside(mixed) ?? captionBeside(alone(long)) ?? '';
+  // The other steps give way before the caption falls to its last wording, which says little.
+  const caption = captionBeside(mixed, [doing, ...shorter.slice(0, -1)]) ?? captionBeside(alone(long), [doing, ...shorter]) ?? '';
   const start = isBeside ? captionWidth(name, caption) - INSETS + ACTOR_PADDING : 0;
   const fit = choices.find((line) => start + lineWidth(line) + INSETS <= card.width);
   return { caption, start, steps: fit ?? [] };
@@ -175,9 +179,9 @@ export function stepAnchor(client: ClientCard, card: Box, step: number): Point {
 
 /** Returns PD's longest wording that fits. A tall card has two lines below its name, and a phone's card one. */
 export function pdCaption({ doing, shorter, members }: PdCard, card: Size): string {
-  const isBeside = members.length > 0 || card.height < 44;
-  const width = card.width - (isBeside ? captionWidth('PD', ' ') : INSETS);
-  const most = isBeside || isOneLine(card) ? 1 : 2;
+  const isBeside = members.length > 0 || isOneLine(card);
+  const width = card.width - (isBeside ? captionWidth('PD') : INSETS);
+  const most = isBeside || isLow(card) ? 1 : 2;
   const fits = (words: string): boolean => {
     const lines = wrapped(words, 14.5, width);
     return lines.length <= most && lines.every((line) => textWidth(line, 14.5) <= width);

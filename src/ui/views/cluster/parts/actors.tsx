@@ -8,7 +8,7 @@ import { PD_NODE } from '../../../../tikv/ids.ts';
 import { useScreenKind } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useInScene } from '../../../state/lesson/scene-store.ts';
-import { captionWidth, clientFace, isOneLine, pdCaption } from '../layout/actors-layout.ts';
+import { captionWidth, clientFace, isLow, isOneLine, pdCaption } from '../layout/actors-layout.ts';
 import { boxIn, idOf, type Boxes } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
 import { StoreCard } from '../../../drawing/store-card.tsx';
@@ -50,7 +50,7 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
   const isInline = isOneLine(box);
   const isChip = caption === '' && shown.length === 0;
   const showsPrompt =
-    !useInScene() && steps.length === 0 && status === 'up' && !isInline && box.width >= MIN_WIDTH;
+    !useInScene() && steps.length === 0 && status === 'up' && !isLow(box) && box.width >= MIN_WIDTH;
   const does = series([doing, ...(startTs === null ? steps.map(({ words }) => words) : [])]);
   const title = t('Client {name}', { name });
   const showsTitle =
@@ -59,7 +59,7 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
     <span
       key={index}
       className="step-chip ellipsis"
-      style={{ width, fontSize: client.isLarge ? fontSize : undefined }}
+      style={{ width, fontSize }}
       data-state={state}
       data-large={client.isLarge}
     >
@@ -74,6 +74,7 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
       style={styleOf(box)}
       data-names={`client:${node}`}
       data-inline={isInline || undefined}
+      data-low={isLow(box) || undefined}
       data-chip={isChip || undefined}
     >
       <button
@@ -93,7 +94,7 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
         >
           <strong>{showsTitle ? title : name}</strong> {caption}
         </span>
-        {startTs === null && !isChip && (
+        {startTs === null && (showsPrompt || shown.length > 0) && (
           <span className="actor-steps">
             {showsPrompt ? <span className="step-chip">{t('Write or read')}</span> : chips}
           </span>
@@ -131,7 +132,7 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
   };
   if (members.length === 0) {
     const isChip = caption === '';
-    const hasLines = !isChip && box.height >= 44;
+    const hasLines = !isChip && !isOneLine(box);
     return (
       <StoreCard
         {...card}
