@@ -8,7 +8,7 @@ import { sampled } from '../../../../testing/harness/whole-matrix.ts';
 import { clientFace, pdCaption } from '../layout/actors-layout.ts';
 import { boxIn, idOf } from '../layout/layout.ts';
 
-const SIZES = [LAPTOP, { ...LAPTOP, width: 1104, height: 595 }, PHONE, { ...PHONE, width: 360 }];
+const SIZES = [LAPTOP, { ...LAPTOP, width: 1104, height: 595 }, PHONE, { width: 360, height: 290 }];
 
 async function clusterOf(seed: number): Promise<ClusterLab> {
   const lab = await txnLabOf(seed, { stores: 3, clients: 4 });

@@ -53,7 +53,9 @@ function clientItem(client: ClientCard, area: Box): Item {
 function pdItem({ members, tone }: PdCard, area: Box): Item {
   const least = members.length > 0 ? members.length * 66 + 12 : CHIP;
   // A lower card has its words beside its name, and a taller one below it.
-  const [brief, routine, full] = isOneLine(area) ? [170, 210, 300] : [130, 170, isLow(area) ? 270 : 190];
+  const [brief, routine, full] = isOneLine(area)
+    ? [170, 210, 300]
+    : [130, 170, isLow(area) ? 270 : 190];
   const wishes =
     tone === 'plain'
       ? { [TURN.routine]: routine }

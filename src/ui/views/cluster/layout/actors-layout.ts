@@ -99,7 +99,7 @@ const stepWidth = (words: string, fontSize: number): number =>
   textWidth(words, fontSize, true) + 16;
 
 const stepFont = ({ isLarge }: ClientCard, card: Size): number =>
-  !isLarge ? 14 : isLow(card) ? 17 : card.height > 60 ? 28 : 22;
+  !isLarge ? 14 : isLow(card) && !isOneLine(card) ? 17 : card.height > 60 ? 28 : 22;
 
 /** The width of a card that holds only the client's steps, in full. */
 export const stepsWidth = (client: ClientCard, card: Size): number =>
@@ -160,7 +160,10 @@ export function clientFace(client: ClientCard, card: Size): ClientFace {
         captionWidth(name, words) + (isBeside ? lineWidth(line) + ACTOR_PADDING : 0) <= card.width,
     );
   // The other steps give way before the caption falls to its last wording, which says little.
-  const caption = captionBeside(mixed, [doing, ...shorter.slice(0, -1)]) ?? captionBeside(alone(long), [doing, ...shorter]) ?? '';
+  const caption =
+    captionBeside(mixed, [doing, ...shorter.slice(0, -1)]) ??
+    captionBeside(alone(long), [doing, ...shorter]) ??
+    '';
   const start = isBeside ? captionWidth(name, caption) - INSETS + ACTOR_PADDING : 0;
   const fit = choices.find((line) => start + lineWidth(line) + INSETS <= card.width);
   return { caption, start, steps: fit ?? [] };
