@@ -23,7 +23,7 @@ import type { World } from '../../state/world.ts';
 import { txnState } from '../../topics/transactions/transaction.ts';
 import { isOutOfReach, lockWaits, silentNode } from './client-waits.ts';
 import { clipBytes } from './entry-label.ts';
-import { saying, type Caption, type ClientCard, type ClientStep } from './parts.ts';
+import { saying, type ActorCaption, type ClientCard, type ClientStep } from './parts.ts';
 import { keysNamed } from '../../topics/transactions/stages.ts';
 import {
   failureNote,
@@ -227,7 +227,7 @@ function staleWork(world: World, operation: Operation): ClientWork {
  * Returns the card's caption for a request, such as “reads ann”. Once the request has ended, the caption is a neutral
  * label, such as “read: ann”, because the outcome is shown elsewhere.
  */
-function requestCaption({ request, endedAt }: Operation): Caption {
+function requestCaption({ request, endedAt }: Operation): ActorCaption {
   const isOpen = endedAt === null;
   if (request.type === 'put') {
     const key = clipBytes(request.key);

@@ -114,16 +114,16 @@ export interface WaitLine {
   readonly lock?: { readonly region: RegionId; readonly key: Bytes };
 }
 
-export interface Caption {
+export interface ActorCaption {
   /** The phrase that follows a client's or PD's name, such as “moves 30 from ann to zoe”. */
   readonly doing: string;
   /** Complete wordings for narrower cards, from long to short. */
   readonly shorter: readonly string[];
 }
 
-export const saying = (doing: string, ...shorter: string[]): Caption => ({ doing, shorter });
+export const saying = (doing: string, ...shorter: string[]): ActorCaption => ({ doing, shorter });
 
-export interface ClientCard extends Caption {
+export interface ClientCard extends ActorCaption {
   /** The client's node ID, or the empty string for an external program that has no node yet. */
   readonly node: NodeId;
   /** The name to display on the card. It defaults to the node's id. */
@@ -148,7 +148,7 @@ export interface ClientCard extends Caption {
   readonly keys: readonly MapKey[];
 }
 
-export interface PdCard extends Caption {
+export interface PdCard extends ActorCaption {
   /** The member that represents PD in the picture. */
   readonly node: NodeId;
   readonly status: NodeStatus;

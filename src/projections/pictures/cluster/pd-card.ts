@@ -17,7 +17,7 @@ import { canElect, memberWords } from '../../topics/pd/pd-group-words.ts';
 import { nameIn, nodeName, nodeNames } from '../../state/format.ts';
 import { isRepair, movesOf, storesAwaitingSpace } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
-import { saying, type Caption, type PdCard, type PdMember, type Tone } from './parts.ts';
+import { saying, type ActorCaption, type PdCard, type PdMember, type Tone } from './parts.ts';
 
 const REFUSAL_SHOWN_FOR: Micros = 3_000_000;
 
@@ -38,7 +38,7 @@ function memberOf(world: World, node: NodeId): PdMember {
 }
 
 /** Describes PD's most urgent activity, and returns the text with its color. */
-function activityOf(world: World, node: NodeId, now: Micros): [Caption, Tone] {
+function activityOf(world: World, node: NodeId, now: Micros): [ActorCaption, Tone] {
   const { pd } = world;
   if (pdLeader(world) === null) {
     if (!isPdGroup(world)) return [saying(memberWords(world, node)), 'fault'];

@@ -20,7 +20,13 @@ import {
   silentNode,
 } from './client-waits.ts';
 import { clipBytes, keysLabel } from './entry-label.ts';
-import { saying, type Caption, type ClientCard, type ClientStep, type WaitLine } from './parts.ts';
+import {
+  saying,
+  type ActorCaption,
+  type ClientCard,
+  type ClientStep,
+  type WaitLine,
+} from './parts.ts';
 import {
   isIdle,
   moveStages,
@@ -259,7 +265,7 @@ function progressOf(world: World, subject: Subject, stage: TxnStage): Progress {
 }
 
 /** The caption for a bank transfer. It names the transaction once there is one, because locks and waits use that name. */
-function moveCaption(move: MoveRequest, { operation, txn }: Subject): Caption {
+function moveCaption(move: MoveRequest, { operation, txn }: Subject): ActorCaption {
   const { amount } = move;
   const from = clipBytes(move.from);
   const to = clipBytes(move.to);
