@@ -17,7 +17,7 @@ import {
   linkLines,
   storeLines,
 } from '../../projections/pictures/cluster/picture-text.ts';
-import { useLive, useModel, useSessionState } from '../state/cluster/live.ts';
+import { useModel, useSessionState, type ModelSelector } from '../state/cluster/live.ts';
 import { useInScene, useIsUserActing } from '../state/lesson/scene-store.ts';
 import { useNarration } from '../state/view/use-narration.ts';
 import { useViewer } from '../state/selection/viewer-store.ts';
@@ -27,6 +27,7 @@ import { paragraph, t } from '../../language/translate.ts';
 import { txnStateWords } from '../../projections/topics/transactions/progress-words.ts';
 import { every } from '../clock/timers.ts';
 import { nameWord } from '../../projections/topics/transactions/txn-words.ts';
+import { useIsBusy } from '../views/cluster/use-traffic.ts';
 
 function describeCluster(world: World, _now: Micros, region: RegionId) {
   const overview = overviewOf(world, world.at);
@@ -69,7 +70,7 @@ function inFlight(world: World, now: Micros): string[] {
 }
 
 export const Spoken = memo(function Spoken() {
-  const description = useModel(describeCluster);
+  const description = useSampledModel(describeCluster, useIsBusy());
   const isInScene = useInScene();
   const userActs = useIsUserActing();
   // The start screen, presentations and lesson scripts show text of their own, so no headline is announced there.
@@ -99,29 +100,32 @@ export const Spoken = memo(function Spoken() {
 
 /** Lists the messages in flight. It is a separate component so that its frequent updates do not rerender other lists. */
 function Messages() {
-  const { playing } = useSessionState();
-  return (
-    <ul aria-label={t('Messages in flight')}>
-      {playing ? <SampledMessages /> : <CurrentMessages />}
-    </ul>
-  );
+  const messages = useSampledModel(inFlight, useSessionState().playing);
+  return <ul aria-label={t('Messages in flight')}>{items(messages)}</ul>;
 }
 
 const items = (lines: readonly string[]) => lines.map((words, i) => <li key={i}>{words}</li>);
 
-const CurrentMessages = () => items(useModel(inFlight));
-
 const SAMPLE_EVERY_MS = 1000;
 
-/** Renders the messages in flight while time runs. It updates only once a second, so that a screen reader can keep up. */
-function SampledMessages() {
-  const { source } = useLive();
-  const [messages, setMessages] = useState(() => inFlight(source.world, source.shownAt()));
+/** Like `useModel`, but while `isSampled` it updates only once a second, so that a screen reader can keep up. */
+function useSampledModel<T>(pick: ModelSelector<T>, isSampled: boolean): T {
+  const [sample, setSample] = useState(() => once(pick));
   useEffect(() => {
-    const sample = () => setMessages(inFlight(source.world, source.shownAt()));
-    return every(SAMPLE_EVERY_MS, sample);
-  }, [source]);
-  return items(messages);
+    if (!isSampled) return undefined;
+    const renew = () => setSample(() => once(pick));
+    const stop = every(SAMPLE_EVERY_MS, renew);
+    return () => {
+      stop();
+      renew();
+    };
+  }, [pick, isSampled]);
+  return useModel(isSampled ? sample : pick);
+}
+
+function once<T>(pick: ModelSelector<T>): ModelSelector<T> {
+  let value: T | undefined;
+  return (world, now, region) => (value ??= pick(world, now, region));
 }
 
 /** Announces the selected node, because the digit shortcuts select a store without moving the focus. */

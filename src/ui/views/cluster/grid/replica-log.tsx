@@ -56,6 +56,8 @@ export function ReplicaLog(props: Props): ReactNode {
   // On a phone, a cell that is too low for a finger leaves the tap to its card.
   const { phone } = useScreenKind();
   const canSelect = isNamed && (!phone || box.height >= 44);
+  // Under traffic, a mark stands for another entry each second, and renaming it would restyle it.
+  const isIdentified = card.rates === undefined;
   // All the entries that this replica has compacted share one cell, which is as wide as they were.
   const compacted = log.filter(({ state }) => state === 'compacted').length;
   const cells = log.slice(Math.max(0, compacted - 1));
@@ -80,14 +82,19 @@ export function ReplicaLog(props: Props): ReactNode {
             // Marks keep their elements as the log moves on, because replacing them restyles the whole card.
             key={isNamed ? index : `place/${i}`}
             style={{ width }}
-            title={cellWords(cell)}
             state={isDoomed ? 'undone' : state}
-            data-index={index}
             data-joins={(isNamed && isHeld(cells[i + 1])) || undefined}
             data-setup={cell.isSetup}
             data-begins={cell.beginsTerm}
             data-disputed={cell.isDisputed}
-            data-names={namesOf(state !== 'missing' && `entry:${index}`, `entry:${store}/${index}`)}
+            {...(isIdentified && {
+              title: cellWords(cell),
+              'data-index': index,
+              'data-names': namesOf(
+                state !== 'missing' && `entry:${index}`,
+                `entry:${store}/${index}`,
+              ),
+            })}
             {...(isButton && {
               isSelected: index === props.selectedIndex,
               tabIndex: -1,
