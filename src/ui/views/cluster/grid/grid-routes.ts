@@ -64,12 +64,12 @@ export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
     if (region === null || (!isStore(from) && !isStore(to))) return link(from, to);
     const range = ranges.findLast((each) => each.region === region);
     if (range === undefined || !boxes.has(from) || !boxes.has(to)) return null;
-    const { x, width, gutter, drop, disc, log, data, cellWidth } = cardSpace(plan, range.startKey);
+    const { x, width, size, gutter, drop, disc, log, data, cellWidth } = cardSpace(plan, range.startKey);
     const at = (store: NodeId, left: number, part: Box): Point => ({
       x: left,
       y: boxIn(boxes, store).y + ROW_INSET + centreOf(part).y,
     });
-    const edge = drop < x ? x : x + width - 2;
+    const edge = drop < x ? x : x + (size === 'disc' ? disc.x + disc.width : width - 2);
     if (!isStore(from) || !isStore(to))
       return fromAbove(from, to, drop, at(isStore(from) ? from : to, edge, disc));
     const place = range.indexes.findIndex((index) => index === carries);
