@@ -38,6 +38,8 @@ const EPISODES: readonly string[] = [
   'kill pd1; try move; restart pd1',
   'try split & kill F; restart F',
   'try split; try store',
+  'try store; kill F; wait 1s; put ann 7; wait 5s; restart F',
+  'try store; kill L; wait 1s; restart L',
   'put a 1; split m; put a 2',
   'load append 10/s for 6s; wait 9s; try store; wait 5s',
   'try write; try move; try conflict',
@@ -65,6 +67,7 @@ const QUESTIONS: Partial<Record<NarrationKind, RegExp | null>> = {
   resumed: /the leader of|held up/,
   'taken-over': /nothing lost|the leader of/,
   'store-out': /S\d/,
+  'pd-waits': /PD/,
   returning: /catch up|snapshot/,
   back: /catch up|snapshot/,
   'pd-out': /PD|waiting/,
@@ -109,6 +112,8 @@ function flawsOf({ what, kind }: Narration, answer: WhyAnswer | null): string[] 
     'it explains a missing leader with an election that was won':
       !/no leader/.test(brief.question) || !/ won /.test(sentence),
     'it leaves out the power cut': !/lost power/.test(what) || /power/.test(sentence),
+    'it leaves out PD’s wait':
+      kind !== 'pd-waits' || /to come back|been silent for/.test(`${result} ${sentence}`),
     'it leaves out the vote': kind !== 'electing' || /election|vote/.test(steps.join(' ')),
     'it cites a rule of elections for traffic':
       kind !== 'traffic' || !/vote/.test(answer.main?.decision.rule ?? ''),

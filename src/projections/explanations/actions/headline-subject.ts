@@ -140,6 +140,11 @@ const filling: Finder = (world, narration) => {
   return target === claimOf(narration, 'replicas')?.store ? item(world, narration) : null;
 };
 
+const awaitedRepair: Finder = (_, narration) => {
+  const claim = claimOf(narration, 'region');
+  return claim && { type: 'route', region: claim.region };
+};
+
 const givenUp: Finder = ({ history }, narration) => {
   const store = claimOf(narration, 'node')?.node;
   const found = newestItem(
@@ -209,6 +214,7 @@ const FINDERS: Readonly<Record<NarrationKind, readonly Finder[]>> = {
   tied: [tie],
   'taken-over': [takeover, region],
   'store-out': [storesOut],
+  'pd-waits': [awaitedRepair],
   returning: [catchUp],
   back: [item],
 

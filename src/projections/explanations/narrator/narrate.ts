@@ -21,14 +21,24 @@ import { answerItem, narrateItem, narrateLoad } from './activity-narration.ts';
 import { isSplit, joinStory, narrateRepairs, splitStory } from './regions.ts';
 import { withFreshSplit } from './fresh-split.ts';
 import { interruptedStory, requestStory } from './requests.ts';
-import { withClaims, itemClaims, narrating, type Story, type Narration } from './narration.ts';
+import {
+  withClaims,
+  itemClaims,
+  narrating,
+  type Story,
+  type Narration,
+  type NarrationKind,
+} from './narration.ts';
 import {
   narrateViolation,
   narrateDataLoss,
   narrateForced,
   narrateStopped,
+  problemsOf,
 } from './cluster-problems.ts';
 import { narrateMoves, moveStep, operatorsOf } from './moves.ts';
+import { narrateReplacementWait } from './replacement-wait.ts';
+import { leaderOf } from '../../topics/cluster/selectors.ts';
 import { discardedSince } from './lost-writes.ts';
 import { operationOfCommand } from '../../topics/clients/step-requests.ts';
 import { nameIn } from '../../state/format.ts';
@@ -59,8 +69,27 @@ export function narrate(
   const usual = story
     ? (changeAfter(world, at, story) ?? story.narration)
     : fallbackNarration(world, at);
-  return narrateTie(world) ?? withFreshSplit(world, at, usual);
+  const until = Math.max(story?.until ?? 0, lastCommand?.at ?? 0);
+  const wait =
+    usual.pace === 'rest' && SETTLED.includes(usual.kind)
+      ? narrateReplacementWait(world, at, until)
+      : null;
+  return narrateTie(world) ?? withFreshSplit(world, at, wait ?? usual);
 }
+
+/** The headlines about a request that has simply ended. */
+const ENDED: readonly NarrationKind[] = ['written', 'answered', 'finished'];
+/** The headlines that leave the user nothing to do, so that a wait may replace them. */
+const SETTLED: readonly NarrationKind[] = [
+  ...ENDED,
+  'store-out',
+  'taken-over',
+  'back',
+  'split',
+  'joined',
+  'filled',
+  'news',
+];
 
 /** Adds the result of the user's last request to an alarm headline, so that the alarm does not hide it. */
 function withAnswer(world: World, alarm: Narration, last: UserCommand | undefined): Narration {
@@ -75,7 +104,7 @@ function withAnswer(world: World, alarm: Narration, last: UserCommand | undefine
 
 /**
  * Narrates the user's last request or split. Returns null if the user has done something else since, except for faults
- * and repairs made while it was still running.
+ * and repairs made while it was still running. An election that outlasts the request belongs to the fault.
  */
 export function workStory(world: World, at: Micros): Story | null {
   const { list } = world.deeds;
@@ -86,7 +115,15 @@ export function workStory(world: World, at: Micros): Story | null {
   const work = list.findLast((issued) => issued.action === lastAction && isWork(issued));
   if (last === undefined || work === undefined) return null;
   const story = isSplit(work) ? splitStory(world, at, work) : requestStory(world, at, work);
-  return story !== null && (last.action === lastAction || last.at < story.until) ? story : null;
+  if (story === null || last.action === lastAction) return story;
+  const { narration, until } = story;
+  const isOutlasted =
+    narration.pace === 'rest' &&
+    ENDED.includes(narration.kind) &&
+    until !== Infinity &&
+    (problemsOf(world).vacant.length > 0 ||
+      mapRegions(world).some(({ id }) => (leaderOf(world, id)?.since ?? 0) > until));
+  return last.at < until && !isOutlasted ? story : null;
 }
 
 const changesRegions = ({ type }: ActivityItem): boolean =>

@@ -25,7 +25,7 @@ test('a lost majority takes priority over the last action, and a violated invari
   await runAll(lab, ['wait 3s', 'join s4', 'join s5', 'load append 10/s for 16s', 'wait 25s']);
   expect(activityOf(lab)).toContain('1 Region split into 10.');
   await runAll(lab, ['kill s4', 'wait 5s']);
-  expect(narration(lab).what).toBe('Nothing is lost.');
+  expect(narration(lab).what).toBe('PD waits before it replaces S4.');
   expect(costWords(lab.world, 'kill', 's5').sentence).toBe('If you kill S5, 2 of 10 Regions stop.');
   const doomed = costOfLosing(lab.world, 's5').filter(({ impact }) => impact === 'stops');
   await lab.run('kill s5');

@@ -17,7 +17,14 @@ import type { Bottleneck } from '../../state/bottleneck.ts';
 import type { ReadVersion } from '../../state/read-details.ts';
 
 type ClusterKind = 'starting' | 'calm' | 'broken' | 'data-lost' | 'stopped' | 'forced' | 'pd-out';
-type FaultKind = 'leader-out' | 'electing' | 'taken-over' | 'store-out' | 'returning' | 'back';
+type FaultKind =
+  | 'leader-out'
+  | 'electing'
+  | 'taken-over'
+  | 'store-out'
+  | 'pd-waits'
+  | 'returning'
+  | 'back';
 type SetbackKind = 'tied' | 'stranded' | 'discarded' | 'retrying' | 'lock-met' | 'lock-settled';
 type RequestKind =
   | 'timestamp'

@@ -1,7 +1,9 @@
-// Tests that a new store which replaces a lost one is narrated as a repair, and not as the cluster's growth.
+// Tests the headlines about a lost store: the election, PD's wait, and a repair that is not the cluster's growth.
 
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { listener } from '../../../testing/harness/drivers/listener.ts';
+import { leaderOf } from '../../topics/cluster/selectors.ts';
 import { pdCard } from '../../pictures/cluster/pd-card.ts';
 import { narrate } from './narrate.ts';
 
@@ -38,4 +40,51 @@ test('emptying a healthy store is a move, and no repair', async () => {
   const said = await saidAfter(['join s4', 'wait 1s', 'store delete s3']);
   expect(said).toContain('moves Region 1 from S3 to S4');
   expect(said.join('\n')).not.toMatch(/repair|replaces/);
+});
+
+/** Starts a cluster in which S1 leads and S2 follows. */
+async function ledByS1(lines: readonly string[]) {
+  const session = await listener(2);
+  await runAll(session.lab, ['transfer-leader r1 s1', ...lines, 'wait 4s']);
+  expect(leaderOf(session.lab.world, 1)?.store).toBe('s1');
+  return session;
+}
+
+test.each([
+  ['kill s2', 'S2', 'store-out'],
+  ['isolate s2', 'S2', 'store-out'],
+  ['kill s1', 'S1', 'taken-over'],
+])('with a spare store, PD’s wait after `%s` has a headline', async (line, store, outcome) => {
+  const { hear, problems } = await ledByS1(['join s4']);
+  const heard = await hear([line], ({ what }) => what.startsWith('PD has given up'));
+  const [rest, wait, repair] = heard.slice(-3);
+  expect(rest).toMatchObject({ kind: outcome, pace: 'rest' });
+  expect(wait).toMatchObject({ what: `PD waits before it replaces ${store}.`, pace: 'wait' });
+  expect(wait!.at - rest!.at).toBeLessThan(1e6);
+  expect(repair!.at - wait!.at).toBeGreaterThan(10e6);
+  expect(problems).toEqual([]);
+});
+
+test.each([
+  [['wait 1s']],
+  [['join s4', 'wait 2s', 'kill s4']],
+  [['join s4', 'wait 2s', 'store delete s4']],
+  [['join s4', 'wait 2s', 'kill pd1']],
+  [['join s4', 'config set schedule.replica-schedule-limit 0']],
+  [['join s4', 'config set schedule.enable-remove-down-replica false']],
+])('after %j, no headline promises a replacement', async (lines) => {
+  const { lab, hear } = await ledByS1(lines);
+  const end = lab.conductor.now + 4e6;
+  const heard = await hear(['kill s2'], ({ at }) => at > end);
+  expect(heard.map(({ pace }) => pace)).toEqual(['rest']);
+});
+
+test('the election is narrated if the leader dies while its answer to a write travels', async () => {
+  const { lab, hear, problems } = await ledByS1([]);
+  await hear(['put ann 1'], ({ kind }) => kind === 'copying');
+  await hear([], () => lab.world.flights.some(({ from, to }) => from === 's1' && to === 'c1'));
+  const heard = await hear(['kill s1']);
+  expect(lab.world.clients['c1']?.ended.at(-1)?.outcome?.status).toBe('ok');
+  expect(heard.slice(-3).map(({ kind }) => kind)).toEqual(['leader-out', 'electing', 'taken-over']);
+  expect(problems).toEqual([]);
 });

@@ -211,8 +211,12 @@ function customWording(query: Query, { id, event }: JournalRecord): Partial<WhyT
       return {
         question: t('Why did PD plan a change to Region {region}?', { region: event.regionId }),
       };
-    case 'pd/store-changed':
-      return isSilent(event.store.state) ? { effect: t('PD stopped hearing from the store') } : {};
+    case 'pd/store-changed': {
+      const effect = t('PD stopped hearing from the store');
+      if (event.store.state !== 'Down') return isSilent(event.store.state) ? { effect } : {};
+      const store = nameIn(query.world, event.store.node);
+      return { question: t('Why did PD give up on {store}?', { store }), effect };
+    }
     default:
       return {};
   }
