@@ -95,6 +95,14 @@ test('a recording is an input under any of its names', async () => {
   expect(textOf('run.json')).toBe(saved);
 });
 
+test('only another recording replaces a recording', async () => {
+  await loom('run @mine.loom --save @run.json');
+  const saved = textOf('run.json');
+  for (const option of RUN_OUTPUTS.filter((each) => each !== 'save'))
+    await expectRefusal(`run @mine.loom --${option} @run.json`, 'it is a recording');
+  expect(textOf('run.json')).toBe(saved);
+});
+
 test('two outputs cannot share a file', () =>
   expectRefusal('run @mine.loom --save @out --history @out', 'two outputs'));
 

@@ -40,27 +40,33 @@ export const MAY_BE_WORK =
 
 /** Returns why an existing, ordinary file must not be replaced, or null if it may be. */
 export function overwriteProblem(file: string): string | null {
-  const isUnedited = existsSync(checksumPathOf(file)) ? isAsWritten(file) : isRunData(file);
+  const isUnedited = existsSync(checksumPathOf(file))
+    ? isAsWritten(file)
+    : beginsWith(file, RUN_DATA_STARTS);
   return inputProblem(file) ?? (isUnedited || statSync(file).size === 0 ? null : MAY_BE_WORK);
 }
+
+const RECORDING_START = /^\{"(?:base|cluster)":\{/;
 
 /**
  * How Loom begins a recording, an operation history, a journal and a Perfetto trace. These are for programs to read, so
  * they may be replaced without a checksum, as when another computer wrote them or a run was interrupted.
  */
 const RUN_DATA_STARTS = [
-  /^\{"(?:base|cluster)":\{/,
+  RECORDING_START,
   /^\{ "format": "loom-history\//,
   /^\{"at":\d+,"cause":/,
   /^\{"displayTimeUnit":/,
 ];
 
-function isRunData(file: string): boolean {
+export const isRecording = (file: string): boolean => beginsWith(file, [RECORDING_START]);
+
+function beginsWith(file: string, starts: readonly RegExp[]): boolean {
   const descriptor = openSync(file, 'r');
   try {
     const start = Buffer.alloc(64);
     readSync(descriptor, start);
-    return RUN_DATA_STARTS.some((pattern) => pattern.test(start.toString()));
+    return starts.some((pattern) => pattern.test(start.toString()));
   } finally {
     closeSync(descriptor);
   }

@@ -46,7 +46,7 @@ import { SCRIPT_OPTIONS, scriptChoices, type ScriptFlags } from './script-option
 import { apiProblem, dialectOf, meaningsOfEdition } from '../lab/dialects/meanings.ts';
 import { withPlainSpaces } from './program.ts';
 import { readLimited } from './read-file.ts';
-import { ensureWritable, openForWriting, writeOut } from './write-file.ts';
+import { ensureNoRecording, ensureWritable, openForWriting, writeOut } from './write-file.ts';
 
 export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE]] [--history FILE] [--trace FILE]
                    [--seed N] [--set name=value] [--without N] [--commands] [--save FILE] [--quiet]
@@ -421,7 +421,9 @@ export async function runFile(args: readonly string[]): Promise<void> {
     return;
   }
   const { save, history, mermaid, perfetto, demo, lesson } = plan;
-  ensureWritable(save, history, plan.trace, mermaid, perfetto, demo, lesson);
+  const others = [history, plan.trace, mermaid, perfetto, demo, lesson];
+  ensureWritable(save, ...others);
+  ensureNoRecording(...others);
   const trace = plan.trace === undefined ? null : openForWriting(plan.trace);
   const onLinking = async (linking: LinkProgress | null) => {
     if (linking !== null) showReplayed(linking.done, linking.of);

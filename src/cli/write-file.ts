@@ -18,7 +18,7 @@ import {
 import { writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { usageError } from './exit-error.ts';
-import { forgetWritten, noteWritten, overwriteProblem } from './overwrite.ts';
+import { forgetWritten, isRecording, noteWritten, overwriteProblem } from './overwrite.ts';
 
 interface Draft {
   readonly path: string;
@@ -121,6 +121,15 @@ export function ensureWritable(...files: (string | undefined)[]): void {
       throw usageError(`Cannot write ${file}: two outputs have this name. Give each its own file.`);
     targets.add(targetOf(file));
   }
+}
+
+/** Exits if one of these outputs would replace a recording, which may be the only way to repeat its run. */
+export function ensureNoRecording(...files: (string | undefined)[]): void {
+  for (const file of files.filter((each) => each !== undefined))
+    if (!isFolderOrStream(file) && existsSync(file) && orCannotWrite(file, () => isRecording(file)))
+      throw usageError(
+        `Cannot write ${file}: it is a recording. Delete it, or choose another name.`,
+      );
 }
 
 export const writeOut = (file: string, data: string | Uint8Array): void =>
