@@ -23,6 +23,7 @@ import {
   creditIn,
   hasWorkIn,
   isMixed,
+  hasReadableWork,
   scoreIn,
   solvedIn,
   cellStatus,
@@ -112,9 +113,15 @@ export function gradebookCsv(book: Gradebook, separator = ','): string {
     ...new Map(revisions.flatMap((each) => each.tasks).map((task) => [keyOf(task), task])).values(),
   ];
   const isWeighted = revisions.some(hasPoints);
-  // Leave the cells empty for a task that is not in the student's revision, so that it is not mistaken for a zero.
+  // Leave the score empty for a task that is not in the student's revision, and for work that was meant for another
+  // assignment, so that neither is mistaken for a zero.
+  const isMisdirected = (cell: GradeCell): boolean => cellStatus(cell) === 'misdirected';
+  const isUngraded = (row: GradeRow): boolean =>
+    !hasReadableWork(row) && row.cells.some(isMisdirected);
   const gradeCells = (cell: GradeCell | undefined): string[] =>
-    cell === undefined ? ['', ''] : [`${Math.round(100 * creditIn(cell))}`, cellWords(cell, short)];
+    cell === undefined
+      ? ['', '']
+      : [isMisdirected(cell) ? '' : `${Math.round(100 * creditIn(cell))}`, cellWords(cell, short)];
   const withColumns = [...roster.students.values()].find((student) => student.columns?.length);
   const headings = withColumns?.columns?.map(([heading]) => heading) ?? [];
   const rosterCells = ({ name, unknown }: GradeRow): string[] => {
@@ -129,12 +136,14 @@ export function gradebookCsv(book: Gradebook, separator = ','): string {
   const lineOf = (row: GradeRow): string[] => [
     row.name,
     `${solvedIn(row)}`,
-    `${scoreIn(row)}`,
+    isUngraded(row) ? '' : `${scoreIn(row)}`,
     ...tasks.flatMap((task) => gradeCells(cellFor(row, task))),
     paragraph([rowNote(row, short) || null, labelNote(row)]),
     row.entries.map(locationWords).join('; '),
     ...tasks.flatMap((task) => responseCells(row, task)),
-    ...(isWeighted ? pointsCells(row, separator) : []),
+    ...(isWeighted
+      ? pointsCells(row, separator).map((cell, i) => (i === 0 && isUngraded(row) ? '' : cell))
+      : []),
     ...revisionCell(book, row),
     ...rosterCells(row),
   ];

@@ -17,7 +17,7 @@ import { seededScene } from '../grading/names.ts';
 import { puzzleWork } from '../grading/puzzle-work.ts';
 import { reviewWords } from '../grading/review-notes.ts';
 import { rosterTable } from '../grading/roster.ts';
-import { cellWords } from '../grading/tables.ts';
+import { cellWords, gradebookCsv } from '../grading/tables.ts';
 import { suffersFromChange } from '../grading/task-change.ts';
 import { judgesOf } from '../grading/task-judges.ts';
 import { WorkGrader, type TaskJudges } from '../grading/work-grader.ts';
@@ -182,6 +182,8 @@ test('a hand-in for another assignment is not called unreadable', async () => {
     'For another assignment: week-2',
     'Ann handed in something else',
   ]);
+  const csv = gradebookCsv(await gradeBy({ rule: 'vote' }, files));
+  expect(csv).toMatch(/^"?Ann"?,0,,,"?For another assignment/m);
   const { outcomes } = await graded(markerOf(challengesNamed('two-leaders')), files);
   expect(outcomes.map(({ diagnosis }) => listedResult(diagnosis))).toEqual([
     'For another assignment',
