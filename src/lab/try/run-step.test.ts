@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { columnOf, nextHelp } from '../../projections/explanations/actions/step-column.ts';
 import { byHand, stepLines, tableOf, stepsTextOf } from '../../testing/harness/drivers/by-hand.ts';
 import { labOf, labOfRecording, runAll } from '../../testing/harness/drivers/lab-of.ts';
+import { firstVisit } from '../../testing/harness/drivers/new-user.ts';
 import { printCommand } from '../commands/print-command.ts';
 import { printTry } from '../commands/print-try-request.ts';
 import { linkToNow } from '../core/create-link.ts';
@@ -146,4 +147,11 @@ test('an addition with a blocked read is offered once the read returns', async (
   await runAll(lab, help && 'request' in help ? [printTry(help.request)] : []);
   expect(stepsTextOf(lab)).toContain('B: Write ann = 110 − 30');
   expect(nextHelp(lab.world)).toBeNull();
+});
+
+test('the first step after a reload waits for the election, and then splits', async () => {
+  const lab = await firstVisit(2);
+  await lab.give({ type: 'power-cut', kept: [] });
+  await runAll(lab, ['try step read ann']);
+  expect(Object.keys(lab.world.regions)).toHaveLength(2);
 });

@@ -29,6 +29,8 @@ export type IssueCommand = (command: Command, mark: Mark) => Promise<RunAnswer &
 export const STEP_WITHIN: Micros = 8_000_000;
 /** The time limit for each request of `spreadKeys`. */
 const SPREAD_WITHIN: Micros = 2_000_000;
+/** The first engine version whose split waits for an election. Scripts for older versions must record exactly as before. */
+const AWAITS_LEADER_FROM = 7;
 
 interface StepPlan extends Pick<ActionPlan, 'commands' | 'hint'> {
   /** The maximum time to advance. */
@@ -85,6 +87,8 @@ export async function spreadKeys(
     await settleInTurn(lab, SPREAD_WITHIN, isOver);
   };
   if ((pdObstacle(world) ?? regionObstacle(world, border)) !== null) return;
+  const isLed = (): boolean => canServe(world, leaderOfKey(world, right) ?? '');
+  if (lab.edition >= AWAITS_LEADER_FROM) await settleInTurn(lab, STEP_WITHIN, isLed);
   const areSplit = (): boolean => regionOfKey(world, left) !== regionOfKey(world, right);
   const leadersDiffer = (): boolean => leaderOfKey(world, left) !== leaderOfKey(world, right);
   // Let PD move one of the leaders first. It usually does so after a split, which would undo an earlier manual transfer.
