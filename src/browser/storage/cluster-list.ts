@@ -87,7 +87,11 @@ export async function entryForRecording(
   name: string,
   list: ClusterList | null,
 ): Promise<ClusterEntry> {
-  const entry = await newEntry({ ...cluster, seed, name }, list);
+  // A run of Traffic is known by its opening, which starts and stops a workload.
+  const isTraffic = commands.some(
+    ({ command, mark }) => command.type === 'load-stop' && mark?.isOpening,
+  );
+  const entry = await newEntry({ ...cluster, seed, name, ...(isTraffic && { isTraffic }) }, list);
   const hasTraffic = commands.some(
     ({ command }) => command.type === 'load' && command.load.kind === 'traffic',
   );

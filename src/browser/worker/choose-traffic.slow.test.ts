@@ -135,8 +135,8 @@ test('opening a cluster through the API still cuts the power, and changes from a
   }
 });
 
-test('a shared copy of Traffic starts its load again after a reload, unless it was ended', async () => {
-  const sender = await open({ traffic: ANY }, fakeBrowser({ webLocks: true })());
+test('a shared cluster starts its traffic again after a reload, unless it was ended', async () => {
+  const sender = await open({}, fakeBrowser({ webLocks: true })());
   await sender.call.run('load traffic 40/s');
   const shared = await sender.call.export();
   const newTab = fakeBrowser({ webLocks: true });
