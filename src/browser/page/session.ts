@@ -4,7 +4,7 @@
 import { t } from '../../language/translate.ts';
 import { SETTINGS, type SettingChanges } from '../../tikv/config.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
-import { pageDialect, pageSettings } from '../../lab/dialects/meanings.ts';
+import { meaningsOfEdition } from '../../lab/dialects/meanings.ts';
 import { withPds, withZones } from '../../sim/cluster-config.ts';
 import { RECORDING_FORMAT } from '../../sim/recording.ts';
 import { isLink } from '../../lab/recording/is-link.ts';
@@ -155,7 +155,7 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
   const memory = query.get('storage') === 'memory';
   const host = query.get('host');
   const zones = clampedParam('zones', 1, 3);
-  const dialect = pageDialect(integerParam('edition', NEWEST_EDITION));
+  const { pageSettings } = meaningsOfEdition(integerParam('edition', NEWEST_EDITION));
   return {
     memory: memory ? t('The page’s address says storage=memory.') : null,
     host: host === 'one' || host === 'workers' ? host : defaultHost(),
@@ -168,7 +168,7 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
       // Skip the page's default settings if the URL has a seed, so that the run matches a script with the same seed.
       settings: {
         ...withPds(
-          withZones(query.has('seed') ? {} : pageSettings(dialect), zones),
+          withZones(query.has('seed') ? {} : pageSettings, zones),
           [3, 5].find((pds) => pds === integerParam('pds', 1)),
         ),
         ...settingsIn(query),

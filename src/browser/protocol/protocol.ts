@@ -55,6 +55,7 @@ export const STARTING: EngineState = {
   filling: null,
   violations: [],
   edition: NEWEST_EDITION,
+  chosenEdition: NEWEST_EDITION,
   histories: [],
   playground: null,
 };

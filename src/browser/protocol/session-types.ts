@@ -186,6 +186,8 @@ export interface SessionState {
   readonly violations: readonly ProvenViolation[];
   /** The engine version that this history began with. */
   readonly edition: number;
+  /** The engine version that new clusters get, which the page's address may choose. */
+  readonly chosenEdition: number;
   /** All histories (alternative timelines) of the open cluster, including the running one. */
   readonly histories: readonly History[];
   /** Null unless the page's URL names a playground. */

@@ -575,7 +575,7 @@ class ConductorService {
 
   #chooseEdition(text: string | null): number {
     const read = text === null ? null : readEdition(text);
-    if (read?.ok === true) this.#cluster.edition = read.edition;
+    if (read?.ok === true) this.#cluster.set({ chosenEdition: read.edition });
     if (read?.ok === false) this.#cluster.notice({ kind: 'link-refused', reason: read.reason });
     return this.#cluster.edition;
   }

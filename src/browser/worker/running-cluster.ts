@@ -39,7 +39,6 @@ import { Readers, type ReadersState } from './readers.ts';
 import type { BackgroundReplay } from './background-replay.ts';
 import { Savepoints } from './savepoints.ts';
 import { must } from '../../base/assert.ts';
-import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { RerunEnded } from './switch-refusals.ts';
 import { parkedAt, goLive, type ActiveCluster } from './active-cluster.ts';
 
@@ -81,8 +80,6 @@ export class RunningCluster {
   spawn: (() => NodeThread) | null = null;
   /** Whether nodes may run together in this thread at high speed. */
   mayGather = true;
-  /** The engine version that new clusters use and that older ones are upgraded to. */
-  edition = NEWEST_EDITION;
   /** What lines and buttons mean in the clusters that open from now on. */
   dialect = pageDialect();
   running: ActiveCluster | null = null;
@@ -109,6 +106,11 @@ export class RunningCluster {
 
   get state(): EngineState {
     return this.#state;
+  }
+
+  /** The engine version that new clusters use and that older ones are upgraded to. */
+  get edition(): number {
+    return this.#state.chosenEdition;
   }
 
   set(change: Partial<EngineState>): void {

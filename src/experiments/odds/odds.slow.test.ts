@@ -352,7 +352,7 @@ test.each([
 });
 
 test('a continuation converts its own values of the sample keys', LONG, async () => {
-  const lab = await firstVisit(1, undefined, MEANINGS.early.dialect);
+  const lab = await firstVisit(1, undefined, MEANINGS.early);
   await runAll(lab, ['join c2', 'wait 1s', 'c2: get ann', 'wait 1s', 'put ann 1', 'c2: put ann 2']);
   await runAll(lab, ['wait 1s', 'try split', 'wait 1s']);
   const { question } = await scanOrThrow(lab, "key('ann').value == '1'");

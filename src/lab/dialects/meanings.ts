@@ -1,5 +1,5 @@
-// The one table of what each edition and format implies for kinds of keys, waiting and comparisons. Readers apply it,
-// and other code sees only the resulting `Dialect`.
+// The one table of what each edition and format implies for kinds of keys, waiting, comparisons and the page's
+// settings. Readers apply it, and other code sees only the resulting `Dialect`.
 
 import { t } from '../../language/translate.ts';
 import { LIBRARY_DIALECT, type Dialect } from '../../projections/state/dialect.ts';
@@ -11,6 +11,8 @@ export const APIS: readonly KeySpace[] = ['raw', 'txn'];
 
 export interface Meanings {
   readonly dialect: Dialect;
+  /** The settings that the page writes into the clusters that it makes. */
+  readonly pageSettings: SettingChanges;
   /** Whether a script's line, or a lesson's step without `until`, waits for its effect unless the file says otherwise. */
   readonly waits: boolean;
   /** Whether a script fails if it ends with a request that it waited for in vain. */
@@ -29,12 +31,19 @@ export const MEANINGS = {
       readsNumbers: false,
       variesValues: false,
     },
+    pageSettings: EARLY_PAGE_SETTINGS,
     waits: false,
     needsAnswers: false,
     countsClients: false,
   },
   /** Edition 7 and later, and lessons in `loom/2`. */
-  current: { dialect: LIBRARY_DIALECT, waits: true, needsAnswers: true, countsClients: true },
+  current: {
+    dialect: LIBRARY_DIALECT,
+    pageSettings: PAGE_SETTINGS,
+    waits: true,
+    needsAnswers: true,
+    countsClients: true,
+  },
 } as const satisfies Record<string, Meanings>;
 
 /** A lesson's format decides its meanings. Its edition decides only the engine's rules. */
@@ -65,10 +74,6 @@ export function dialectOf({ dialect }: Meanings, { api, isTransactional }: KeyCh
 /** The dialect of the page, whose address may name an edition and an `api`. */
 export const pageDialect = (edition?: number, api?: KeyChoice['api']): Dialect =>
   dialectOf(meaningsOfEdition(edition), { api, isTransactional: true });
-
-/** The settings that a page with this dialect writes into the clusters that it makes. */
-export const pageSettings = ({ convertsSamples }: Dialect): SettingChanges =>
-  convertsSamples ? EARLY_PAGE_SETTINGS : PAGE_SETTINGS;
 
 /** Explains why this `api` cannot be used with this edition, or returns null if it can. */
 export function apiProblem(api: unknown, edition: number | null | undefined): string | null {

@@ -16,7 +16,7 @@ import {
 } from '../../testing/harness/drivers/new-user.ts';
 import type { ClusterLab } from '../lab.ts';
 
-const earlyVisit = (seed: number) => firstVisit(seed, undefined, MEANINGS.early.dialect);
+const earlyVisit = (seed: number) => firstVisit(seed, undefined, MEANINGS.early);
 
 /** Runs a read, and returns its value or its space-separated keys and values. */
 async function query(lab: ClusterLab, line: string) {

@@ -147,7 +147,7 @@ export async function writeTraffic(): Promise<string> {
 export async function openTraffic(dump: string, edition: number): Promise<object> {
   await restoreDatabases(dump);
   const tab = testRunningCluster();
-  tab.room.edition = edition;
+  tab.room.set({ chosenEdition: edition });
   const { room, desk: switcher, lab } = await openTab(tab, ANY_TRAFFIC);
   const result = {
     hash: lab().hash(),

@@ -35,7 +35,7 @@ test('every replica has the same indexes, and one that is behind lacks the last 
 });
 
 test('a setup entry is marked, but the same request from the user is not', async () => {
-  const lab = await firstVisit(2, undefined, MEANINGS.early.dialect);
+  const lab = await firstVisit(2, undefined, MEANINGS.early);
   await runAll(lab, ['config set raftstore.raft-log-gc-threshold 1000', 'put bob 1', 'wait 300ms']);
   const cells = logsIn(lab.world, 2)['s1']!;
   expect(cells.map(({ isSetup }) => isSetup)).toEqual([true, undefined]);

@@ -23,8 +23,8 @@ afterAll(() => void (USER_COUNT && process.stdout.write(`${JSON.stringify(counts
 test.each([...SEEDS, ...REGRESSION_SEEDS])(
   'user %i sees only correct tables, and always has a next step',
   async (seed) => {
-    const dialect = REGRESSION_SEEDS.includes(seed) ? MEANINGS.early.dialect : undefined;
-    await expect((await StepsUser.start(seed, counts, dialect)).play()).resolves.toBeUndefined();
+    const meanings = REGRESSION_SEEDS.includes(seed) ? MEANINGS.early : undefined;
+    await expect((await StepsUser.start(seed, counts, meanings)).play()).resolves.toBeUndefined();
   },
   120_000,
 );

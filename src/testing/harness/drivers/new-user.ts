@@ -1,7 +1,6 @@
 // Simulates a new user's first session without a page: the initial cluster, and the tour's button.
 
-import { pageDialect, pageSettings } from '../../../lab/dialects/meanings.ts';
-import type { Dialect } from '../../../projections/state/dialect.ts';
+import { dialectOf, MEANINGS, type Meanings } from '../../../lab/dialects/meanings.ts';
 import { must } from '../../../base/assert.ts';
 import { printTry } from '../../../lab/commands/print-try-request.ts';
 import { firstWrites } from '../../../lab/sample-data/sample-writes.ts';
@@ -18,11 +17,12 @@ import { replayOn } from '../../../sim/replay.ts';
 export async function firstVisit(
   seed: number,
   onRecords: InMemory['onRecords'] = () => undefined,
-  dialect: Dialect = pageDialect(),
+  meanings: Meanings = MEANINGS.current,
 ): Promise<ClusterLab> {
+  const dialect = dialectOf(meanings, { isTransactional: true });
   const lab = await startInMemory({
     seed,
-    cluster: { settings: pageSettings(dialect) },
+    cluster: { settings: meanings.pageSettings },
     dialect,
     onRecords,
   });

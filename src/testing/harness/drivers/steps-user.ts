@@ -25,8 +25,7 @@ import { tableProblems } from '../oracles/steps-oracle.ts';
 import { StepsTruth } from '../oracles/steps-truth.ts';
 import { labOfRecording } from './lab-of.ts';
 import { firstVisit } from './new-user.ts';
-import { pageDialect } from '../../../lab/dialects/meanings.ts';
-import type { Dialect } from '../../../projections/state/dialect.ts';
+import type { Meanings } from '../../../lab/dialects/meanings.ts';
 
 const ROUNDS = 3;
 const PRESSES_TO_FINISH = 60;
@@ -55,7 +54,7 @@ export class StepsUser {
   static async start(
     seed: number,
     counts: Record<string, number> = {},
-    dialect: Dialect = pageDialect(),
+    meanings?: Meanings,
   ): Promise<StepsUser> {
     const user = new StepsUser(seed, counts);
     let monitor = new InvariantMonitor();
@@ -74,7 +73,7 @@ export class StepsUser {
         user.#violated.push(...monitor.observe(records).filter((each) => !isExpected(each)));
         for (const record of records) user.truth.records.push(record);
       },
-      dialect,
+      meanings,
     );
     return user;
   }

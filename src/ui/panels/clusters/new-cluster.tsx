@@ -1,7 +1,7 @@
 // Renders the form for a new cluster, which asks for the kind of keys, the number of stores, PD members and zones, and the seed.
 
 import { useState, type FormEvent } from 'react';
-import { pageSettings } from '../../../lab/dialects/meanings.ts';
+import { meaningsOfEdition } from '../../../lab/dialects/meanings.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Dialect } from '../../../projections/state/dialect.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -43,13 +43,14 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
     if (!/^\d+$/.test(seed) || number > SEED_MAX)
       return setProblem(t('The seed must be a whole number from 0 to {most}.', { most: SEED_MAX }));
     setBusy(true);
+    const { pageSettings } = meaningsOfEdition(session.state().chosenEdition);
     void withReturnOffer(session, async () => {
       const done = await session.clusters.create({
         stores,
         clients: zones,
         seed: number,
         settings: {
-          ...withZones(withPds(pageSettings(dialect), pds), zones),
+          ...withZones(withPds(pageSettings, pds), zones),
           ...(chosenKind === 'raw' && { 'client.raw-keys': true }),
         },
       });
