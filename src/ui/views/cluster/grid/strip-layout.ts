@@ -26,8 +26,10 @@ function clientItem(client: ClientCard, area: Box): Item {
   const { node: id, name = id, doing, steps, startTs, phase } = client;
   const caption = captionWidth(name, doing);
   const chip = Math.max(CHIP, name === id ? 0 : captionWidth(name));
-  if (steps.length === 0)
-    return { id, least: chip, wishes: phase === 'idle' ? {} : { [TURN.faults]: caption } };
+  if (steps.length === 0) {
+    const turn = phase === 'busy' ? TURN.essentials : TURN.faults;
+    return { id, least: chip, wishes: phase === 'idle' ? {} : { [turn]: caption } };
+  }
   const isInline = isOneLine(area);
   const least = isInline ? chip + 96 : 96;
   const holding = (head: number, rest: number): number =>

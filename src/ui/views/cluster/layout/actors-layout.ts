@@ -145,13 +145,14 @@ export function clientFace(client: ClientCard, card: Size): ClientFace {
   const short = labeled((it) => it.shortWords);
   const state = steps[current]?.state;
   const isStuck = state === 'blocked' || state === 'failed';
+  const hasEnded = state === 'done' || state === 'committed' || state === 'failed';
   const choices = [
     long,
     mixed,
     ...(isStuck ? [alone(long), short] : [short, alone(long)]),
     alone(short),
     ...[14, 12].map((size) => alone(labeled((it) => it.shortWords, size))),
-    state === 'done' || state === 'committed' ? alone(labeled(() => capital(t('done')), 14)) : [],
+    hasEnded ? alone(labeled(() => capital(isStuck ? t('failed') : t('done')), 14)) : [],
   ];
   const isBeside = isOneLine(card) && steps.length > 0;
   const captionBeside = (line: PlacedStep[], wordings: readonly string[]): string | undefined =>
