@@ -89,7 +89,7 @@ test('one button switches between the figure and the cluster, and keeps an open 
   page,
 }) => {
   const toggle = (name: string) => page.locator('.learn-parts').getByRole('button', { name });
-  const candidate = page.locator('.replica-card').filter({ hasText: /candidate/ });
+  const candidate = page.locator('.replica-card[data-mark$=candidate]');
   await openLesson(page, 'elect', 3);
   await waitForStep(page, 3);
   await useMaxSpeed(page);
