@@ -23,6 +23,7 @@ import {
   replicaStatus,
   type ReplicaStatus,
 } from '../../topics/raft/replica-status.ts';
+import { lastIndexOf } from '../../topics/raft/entry-state.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { lastLeadership } from '../../topics/status/region-status.ts';
@@ -76,6 +77,7 @@ export interface CardModel extends Bounds {
   readonly status: ReplicaStatus;
   readonly role: string;
   readonly term: number;
+  readonly lastIndex: number;
   /** The last index that this replica knows to be committed. */
   readonly commit: number;
   /** How many committed entries the replica lacks. It is 0 if they are merely on their way. */
@@ -337,6 +339,7 @@ function cardBaseOf(
     store,
     region,
     status: replicaStatus(replica, isUp),
+    lastIndex: lastIndexOf(world, replica),
     role: isUp ? roleWord(world, replica, detail) : isGone ? t('was on disk') : t('on disk'),
     term: (isUp ? replica : replica.disk).term,
     commit: replica.commit,

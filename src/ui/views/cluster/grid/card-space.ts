@@ -18,7 +18,7 @@ import { LOW_TILE, SMALL_TILE, TILE_GAP } from '../layout/tiles-layout.ts';
 export type CardSize = 'line' | 'stacked' | 'marks' | 'disc' | 'stripe';
 
 /** The least column width for each size. */
-export const LEAST_WIDTH = { disc: 29, marks: 84, keysOnly: 100, wide: 240, line: 660 };
+export const LEAST_WIDTH = { disc: 29, marks: 84, keysOnly: 100, wide: 240, line: 700 };
 /** The space between a row's edge and its cards. */
 export const ROW_INSET = 2;
 /** A card that is at least this tall has its role written below its disc. */
@@ -98,7 +98,7 @@ function withTiles({ width, height }: Size, discSize: number, marks: number): In
  */
 function withRate({ width, height }: Size): Inside {
   const roleLine = height >= 60 ? 20 : 0;
-  const marks = height < 38 ? 7 : 11;
+  const marks = height < 48 ? 6 : 10;
   const y = (height - marks - 19 + roleLine) / 2;
   const body = { x: 7, width: width - 14 };
   return {
@@ -183,7 +183,7 @@ function inLine(plan: PicturePlan, { width, height }: Size): Inside {
     ? tallHead(plan, height)
     : { head: low, disc: discIn(low.width, (height - size) / 2, size) };
   // A low card writes its role beside its disc, if the log and the tiles can spare the width.
-  const caption = isTall || width < 400 ? 0 : width < 600 ? 78 : 104;
+  const caption = isTall || width < 380 ? 0 : width < 600 ? 78 : 104;
   const x = head.width + caption + 7;
   const free = width - x - 7;
   const dataHeight = isTall ? height - 18 : height - 8;
@@ -217,7 +217,7 @@ function inLine(plan: PicturePlan, { width, height }: Size): Inside {
     head,
     disc,
     log,
-    cellWidth: isLogNamed ? (logHeight >= TWO_LINE_CELL ? 68 : 86) : MARK_WIDTH + 3,
+    cellWidth: isLogNamed ? (logHeight >= TWO_LINE_CELL ? 66 : 86) : MARK_WIDTH + 3,
     isLogNamed,
     note: caption > 0 ? beside : sharesHeight ? shared : isTall && logWidth >= 160 ? below : tag,
     data: { x: width - 7 - data, y: (height - dataHeight) / 2, width: data, height: dataHeight },
@@ -268,7 +268,7 @@ export function cardSpace(plan: PicturePlan, startKey: Bytes): CardSpace {
   const isWide = size === 'line' || size === 'stacked';
   // The gutter grows with the column, so that nothing jumps during a glide.
   const gutter = isWide
-    ? clamp(isNarrow(plan.width) ? 10 : 18, (column.width - 640) * 0.6, 116)
+    ? clamp(isNarrow(plan.width) ? 10 : 18, (column.width - 296) * 0.25, 148)
     : 0;
   // Under traffic, requests enter from the left, where the column's name begins and the stores' queues are.
   const inlet = plan.topic === 'load' && (isWide || size === 'marks') ? INLET : 0;

@@ -11,6 +11,7 @@ import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
 import { borderText, columnNames } from '../../../../projections/pictures/cluster/ranges.ts';
 import { series } from '../../../../projections/state/format.ts';
 import type { RegionFill } from '../../../../projections/topics/cluster/region-fill.ts';
+import { useScreenKind } from '../../../components/use-size.ts';
 import { lockedWords, moreWords } from '../parts/card-parts.tsx';
 import { styleOf } from '../parts/place.ts';
 import type { CardSpace } from './card-space.ts';
@@ -225,39 +226,46 @@ function Ruler({ range, space, isPlain, isLive, hiddenLocks }: ColumnHeadProps):
   const namesData = size === 'line' && perLine > 0 && logEnd + 8 <= data.x && locks === null;
   const moreRoom = space.width - (namesData ? data.x + 40 : logEnd) - 8;
   const hidden = more && fitting([locks ?? more, more, `+${range.more}`, ''], 14, moreRoom);
+  // The line is too low for a finger, so on a phone the Keys tab is the only real control.
+  const More = !useScreenKind().phone && isLive ? 'button' : 'span';
   return (
-    <p className="column-ruler" aria-hidden="true">
-      {!isPlain && (
-        <span style={{ width: head.width }}>
-          {fitting([t('term {term}', { term }), t('term')], 13, log.x ? log.x - 6 : head.width)}
-        </span>
-      )}
-      {isLogNamed &&
-        indexes.map((index, i) => (
-          <span
-            key={index}
-            style={{ left: log.x + i * cellWidth, width: cellWidth }}
-            data-committed={index === commit || undefined}
-          >
-            {i === 0 ? fitting([t('log: {index}', { index }), `${index}`], 14, cellWidth) : index}
+    <>
+      <p className="column-ruler" aria-hidden="true">
+        {!isPlain && (
+          <span style={{ width: head.width }}>
+            {fitting([t('term {term}', { term }), t('term')], 13, log.x ? log.x - 6 : head.width)}
           </span>
-        ))}
-      {logWords && (
-        <span style={{ left: wordsX }} data-committed={!isPlain || undefined}>
-          {logWords}
-        </span>
-      )}
-      {namesData && <span style={{ left: data.x }}>{t('data')}</span>}
+        )}
+        {isLogNamed &&
+          indexes.map((index, i) => (
+            <span
+              key={index}
+              style={{ left: log.x + i * cellWidth, width: cellWidth }}
+              data-committed={index === commit || undefined}
+            >
+              {i === 0 ? fitting([t('log: {index}', { index }), `${index}`], 14, cellWidth) : index}
+            </span>
+          ))}
+        {logWords && (
+          <span style={{ left: wordsX }} data-committed={!isPlain || undefined}>
+            {logWords}
+          </span>
+        )}
+        {namesData && <span style={{ left: data.x }}>{t('data')}</span>}
+      </p>
       {hidden && (
-        <span
-          className="column-more"
-          data-tone={hidden === locks ? 'lock' : undefined}
-          data-more-keys={isLive ? range.startKey : undefined}
-        >
-          {hidden}
-        </span>
+        <p className="column-ruler">
+          <More
+            className="column-more"
+            tabIndex={More === 'button' ? -1 : undefined}
+            data-tone={hidden === locks ? 'lock' : undefined}
+            data-more-keys={isLive ? range.startKey : undefined}
+          >
+            {hidden}
+          </More>
+        </p>
       )}
-    </p>
+    </>
   );
 }
 

@@ -50,8 +50,8 @@ function groupLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
         ? []
         : { id, lane, tone: 'plain', mark: 'thread', isDashed };
     };
-    const leaders = gutter > 0 ? members.filter(({ status }) => status === 'leader') : [];
-    if (leaders.length === 0)
+    const leaders = members.filter(({ status }) => status === 'leader');
+    if (gutter === 0)
       return pairs(members).flatMap(([a, b]) => line(a, b, [end(a, bottom), end(b, top)]));
     return cross(leaders, members).flatMap(([a, b]) =>
       a === b ? [] : line(a, b, routes.between(a.store, b.store, region)),
@@ -68,22 +68,23 @@ const snapshotLines = ({ layout: { cards }, routes }: DrawnCluster): PictureLine
     return { id: `snapshot/${store}/${region}`, lane, words, ...MOVE };
   });
 
-/** The arrows of replica moves. They run on the right of their columns, because the data does not come along them. */
+/** The arrows of replica moves. They are dashed and run beside their columns, because the data does not come along them. */
 function moveLines({ overview, layout: { plan, boxes, ranges } }: DrawnCluster): PictureLine[] {
   return ranges.flatMap(({ region, startKey }): PictureLine | [] => {
     const move = overview.moves?.findLast((it) => it.region === region);
     if (!move || !boxes.has(move.from) || !boxes.has(move.to)) return [];
     const space = cardSpace(plan, startKey);
     const edge = space.x + space.width - (space.size === 'disc' ? space.disc.x : 0);
-    const x = Math.max(space.drop, edge + 3) + (space.gutter > 0 ? 6 : 0);
-    const [from = 0, to = 0] = [move.from, move.to].map((it) => centreOf(boxIn(boxes, it)).y);
+    const x = Math.max(space.drop, edge + 3) + (space.gutter > 0 ? 4 : 0);
+    const y = ROW_INSET + (space.size === 'stacked' ? centreOf(space.log).y : space.height / 2);
+    const [from = 0, to = 0] = [move.from, move.to].map((it) => boxIn(boxes, it).y + y);
     const lane = [
       { x: edge, y: from },
       { x, y: from },
       { x, y: to },
       { x: edge - 1, y: to },
     ];
-    return { id: `move/${startKey}`, lane, ...MOVE };
+    return { id: `move/${startKey}`, lane, ...MOVE, isDashed: true };
   });
 }
 

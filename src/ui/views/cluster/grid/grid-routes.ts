@@ -14,7 +14,7 @@ const LINK_ARC = 36;
 
 /** An arc between two points that bulges to the left. It is wider for every row that it passes. */
 function arc(from: Point, to: Point, room: number, rowsApart: number): Lane {
-  const x = Math.min(from.x, to.x) - room * clamp(0.6, 0.35 + 0.3 * rowsApart, 1.1);
+  const x = Math.min(from.x, to.x) - room * clamp(0.55, 0.55 * rowsApart, 1.15);
   return curveThrough([from, { x, y: from.y }, { x, y: to.y }, to]);
 }
 
@@ -64,7 +64,10 @@ export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
     if (region === null || (!isStore(from) && !isStore(to))) return link(from, to);
     const range = ranges.findLast((each) => each.region === region);
     if (range === undefined || !boxes.has(from) || !boxes.has(to)) return null;
-    const { x, width, size, gutter, drop, disc, log, data, cellWidth } = cardSpace(plan, range.startKey);
+    const { x, width, size, gutter, drop, disc, log, data, cellWidth } = cardSpace(
+      plan,
+      range.startKey,
+    );
     const at = (store: NodeId, left: number, part: Box): Point => ({
       x: left,
       y: boxIn(boxes, store).y + ROW_INSET + centreOf(part).y,
@@ -87,7 +90,7 @@ export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
     if (carries === 'data' && data.width > 0) return straight(x + centreOf(data).x, data);
     if (place >= 0) return straight(x + log.x + (place + 0.5) * cellWidth, log);
     if (gutter === 0) return straight(x + centreOf(disc).x, disc);
-    return arc(at(from, x, disc), at(to, x, disc), gutter - 4, rowsApart(from, to));
+    return arc(at(from, x, disc), at(to, x, disc), Math.max(gutter - 12, 10), rowsApart(from, to));
   }
 
   const occupied = [

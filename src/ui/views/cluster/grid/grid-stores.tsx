@@ -67,6 +67,9 @@ function GridStores(props: ShapeProps): ReactNode {
       space={cardSpace(plan, card.startKey)}
       logSpace={logSpaceOf(layout, card)}
       borders={card.parts.slice(1).map(({ range }) => borderX(plan, range))}
+      hasYetToSplit={ranges.some(
+        (it) => it.startKey === card.startKey && it.region !== card.region,
+      )}
       moveWords={options.isBare ? null : moveWordsOf(overview, card)}
       isSelected={ranges.length > 1 && card.store === selectedStore && card.region === focus}
       selectedIndex={selection?.type === 'entry' && card.region === focus ? selection.index : null}

@@ -2,7 +2,7 @@
 
 import { memo, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
-import { fitted } from '../../../../language/text-width.ts';
+import { fitted, fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import { asksForVotes } from '../../../../projections/topics/raft/replica-status.ts';
 import { Icon } from '../../../components/icon.tsx';
@@ -22,6 +22,8 @@ interface Props extends CardProps {
   readonly logSpace: CardSpace;
   /** Where the other stores have already split this card, in the picture's coordinates. */
   readonly borders: readonly number[];
+  /** Whether its first column already belongs to another Region. */
+  readonly hasYetToSplit: boolean;
   readonly moveWords: string | null;
   readonly isSelected: boolean;
   readonly selectedIndex: number | null;
@@ -46,7 +48,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
       data-moving={props.moveWords !== null || undefined}
     >
       <div className="replica-inside">
-        <Role {...props} />
+        <Role {...props} space={discSpace(props)} />
         {log.width > 0 && card.log.length > 0 && (
           <ReplicaLog
             card={card}
@@ -81,24 +83,32 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   );
 }, equalPlain);
 
-/** The least width in which a note is worth more than a tag on the card's border. */
-const NOTE_WIDTH = 120;
+/** A card that has not split yet has its disc in its own Region's column, in line with that Region's other replicas. */
+const discSpace = ({ space, logSpace, hasYetToSplit }: Props): CardSpace =>
+  hasYetToSplit ? logSpace : space;
 
-function notePlace({ card, box, space, logSpace }: Props): CardSpace['note'] {
-  const { head, height, log, cellWidth, isLogNamed } = logSpace;
+/** The least width beside the log in which a note fits. With less, it is a tag on the card's border. */
+const NOTE_WIDTH = { usual: 130, move: 96 };
+
+function notePlace(props: Props): CardSpace['note'] {
+  const { card, box, space, logSpace, hasYetToSplit, moveWords } = props;
+  const { head, height } = space;
+  const { log, cellWidth, isLogNamed } = logSpace;
   const shift = logSpace.x - box.x;
-  // A card that has not split yet says so beside the cut, where its second disc will be.
-  if (logSpace.x > space.x && head.width > 64 && height >= 60)
-    return { kind: 'caption', x: shift + 10, y: 0, width: head.width - 14, height: head.height };
+  // A card that has not split yet says so where its second disc will be.
+  if (hasYetToSplit && head.width > 64 && height >= 60)
+    return { kind: 'caption', x: 10, y: 0, width: head.width - 14, height: head.height };
   const used = card.log.findLastIndex(({ state }) => state !== 'missing') + 1;
   const x = used === 0 ? 0 : card.log.length * cellWidth + 10;
-  return space.note.kind === 'tag' && isLogNamed && log.width - x >= NOTE_WIDTH
+  return space.note.kind === 'tag' &&
+    isLogNamed &&
+    log.width - x >= NOTE_WIDTH[moveWords === null ? 'usual' : 'move']
     ? { ...log, kind: 'below', x: shift + log.x + x, width: log.width - x }
     : space.note;
 }
 
 /** The disc, whose rim is the election timer. It shows the term if there is room, and otherwise a sign for the role. */
-function Role({ card, space, isPlain, hasTimer, hasNumbers }: Props): ReactNode {
+function Role({ card, box, space, isPlain, hasTimer, hasNumbers }: Props): ReactNode {
   const { store, region, status, term, behind, lockedKeys } = card;
   const { head, disc, size } = space;
   const showsTerm = !isPlain && status !== 'empty' && size !== 'marks' && size !== 'disc';
@@ -115,7 +125,7 @@ function Role({ card, space, isPlain, hasTimer, hasNumbers }: Props): ReactNode 
       )
     );
   return (
-    <div className="replica-role" style={head}>
+    <div className="replica-role" style={{ ...head, left: space.x - box.x }}>
       <span
         className="role-disc"
         style={styleOf(disc)}
@@ -127,7 +137,10 @@ function Role({ card, space, isPlain, hasTimer, hasNumbers }: Props): ReactNode 
         {showsTerm && disc.width >= 44 && <small>{t('term')}</small>}
         <b data-term={showsTerm || undefined}>{showsTerm ? term : sign}</b>
         {size === 'disc' && lockedKeys.length > 0 && <Padlock />}
-        {size === 'disc' && behind > 0 && <em>−{Math.min(99, behind)}</em>}
+        {size === 'disc' && behind > 0 && <em data-tone="lock">−{Math.min(99, behind)}</em>}
+        {size === 'disc' && asksForVotes(status) && behind === 0 && (
+          <em data-tone="election">{fitting([...roleWordings(card), ''], 12, space.width + 8)}</em>
+        )}
       </span>
       {hasWord && (
         <span className="role-word" style={{ top: disc.y + disc.height + 3, fontSize: word.size }}>

@@ -104,7 +104,10 @@ export function ReplicaLog(props: Props): ReactNode {
           />
         );
       })}
-      {committed >= 0 && (
+      {held === 0 && isNamed && (
+        <span className="log-end">{t('log to {index}', { index: card.lastIndex })}</span>
+      )}
+      {committed >= 0 && held > 0 && (
         <i className="commit-line" style={{ left: committed * cellWidth }} data-mark="commit-line">
           {props.labelsCommit && committed > 0 && <span>{t('committed')}</span>}
         </i>

@@ -96,11 +96,17 @@ export function messageOf(
   return { flight, lane, tone, words, clear: [margin, 1 - margin], mayCover, gaps };
 }
 
+interface Surroundings {
+  readonly labels: readonly Box[];
+  readonly textBox: Box | undefined;
+  readonly isCrowded?: boolean;
+}
+
 export function positionsAt(
   messages: readonly Message[],
   now: Micros,
   routes: Routes,
-  { labels, textBox }: { readonly labels: readonly Box[]; readonly textBox: Box | undefined },
+  { labels, textBox, isCrowded }: Surroundings,
 ) {
   const taken = [...labels];
   // Label each lane only once, because the chunks of a snapshot would all have the same text.
@@ -134,6 +140,8 @@ export function positionsAt(
       taken.push(box);
       laneLabels.set(lane, words);
     }
+    // Among the many messages of traffic, one without words passes behind the cards.
+    if (!hasWords && isCrowded && !routes.isClear({ ...point, width: 1, height: 1 })) return [];
     return [[flight.id, { ...(hasWords ? centreOf(box) : point), part, hasWords }] as const];
   });
   return new Map(positions);

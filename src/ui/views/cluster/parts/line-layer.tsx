@@ -46,7 +46,7 @@ export function LineLayer({ lines, children }: Props): ReactNode {
         ))}
       </svg>
       {children}
-      <svg className="cluster-layer">
+      <svg className="cluster-layer cluster-labels">
         {lines.map(
           ({ id, label, words = '', tone, link, lane, mark }) =>
             label && (

@@ -56,6 +56,7 @@ export function MessageLayer(props: Props): ReactNode {
   const isInScene = useInScene();
   const openRegions = layout.ranges.map(({ region }) => region);
   const hasTool = useViewer(({ tool }) => tool !== null);
+  const isCrowded = layout.plan.topic === 'load' && !hasTool;
   const isGrid = layout.plan.shape === 'grid';
   // CheckLeader and routine reports to PD have no line to follow and would look like specks, so they wait for a tool.
   const hidesReports = isInScene || (isGrid && !hasTool);
@@ -64,7 +65,7 @@ export function MessageLayer(props: Props): ReactNode {
       (flight.kind.startsWith('pd') || isBackground(flight.message)) &&
       isTick(flight)) ||
     // Under traffic, heartbeats would be lost among the requests.
-    (layout.plan.topic === 'load' && !hasTool && isTick(flight)) ||
+    (isCrowded && isTick(flight)) ||
     (isGrid && !hasTool && !isInScene && isStoreErrand(flight, layout.plan.stores));
   const routine = useRef<readonly Flight[]>([]);
   const { flights } = useVisible(NOTHING, (now) => {
@@ -92,7 +93,7 @@ export function MessageLayer(props: Props): ReactNode {
   );
   const labels = lines.flatMap(({ label }) => label ?? []);
   const { marks, trails } = useMessageAnimator(
-    (now) => positionsAt(messages, now, routes, { labels, textBox: props.textBox }),
+    (now) => positionsAt(messages, now, routes, { labels, textBox: props.textBox, isCrowded }),
     (positions, parts) => {
       for (const [id, { hasWords, part }] of positions) {
         parts.marks.get(id)?.toggleAttribute('data-worded', hasWords);
@@ -110,7 +111,7 @@ export function MessageLayer(props: Props): ReactNode {
       {visibility.playing && visibility.heartbeats && (
         <Ticks flights={() => routine.current} routes={routes} speed={visibility.rate} />
       )}
-      <svg className="cluster-layer" aria-hidden={!canSelect}>
+      <svg className="cluster-layer" aria-hidden="true">
         {messages.map(
           ({ flight: { id, doomed }, lane, tone, words }) =>
             words !== null && (
@@ -121,6 +122,8 @@ export function MessageLayer(props: Props): ReactNode {
               </g>
             ),
         )}
+      </svg>
+      <svg className="cluster-layer cluster-labels" aria-hidden={!canSelect}>
         {messages.toReversed().map(({ flight, lane, tone, words }, i) => (
           <g
             key={flight.id}
