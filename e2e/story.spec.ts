@@ -77,7 +77,7 @@ test('the suggested actions lead to key moments, and the links close a figure an
   };
   await page.evaluate(() => window.lab.run('wait 3s'));
   await take('Write a key', /A write counts/);
-  await take('Cut off the leader mid-write', /^c1 wrote \w+\s=\s100/);
+  await take('Cut off the leader mid-write', /^c1 wrote bob\s=\s470/);
   await take('Heal the network', /discarded its write/);
   await fromPanels(page, 'Figure: each replica’s log');
   await expect(page.locator('.figure')).toBeVisible();
