@@ -30,14 +30,14 @@ test('a new cluster has three zones, which can be changed from menus and survive
   await expect(page.getByRole('dialog')).toContainText('2 of a Region’s 3 replicas');
   await page.getByLabel(/^Seed/).fill('11');
   await page.getByRole('button', { name: 'Create' }).click();
-  await expect(zoneLink(page)).toHaveText('80 ms each way');
+  await expect(zoneLink(page)).toHaveText('to west: 80 ms each way');
   await page.evaluate(() => window.lab.stop());
   await run(page, 'wait 3s');
   expect(await axeFindings(page)).toEqual([]);
   const before = (await commands(page)).length;
   await zoneLink(page).press('Enter');
   await item(page, /^Cut all/).press('Enter');
-  await expect(zoneLink(page)).toHaveText('cut');
+  await expect(zoneLink(page)).toHaveText('to west: cut');
   await expect(zoneLink(page)).toBeFocused();
   for (const name of [/^Reconnect/, /^150/, /^Another/]) {
     await zoneLink(page).click();
@@ -62,7 +62,7 @@ test('a new cluster has three zones, which can be changed from menus and survive
   const text = await page.evaluate(() => window.lab.export());
   expect((await labOfRecording(text)).hash()).toBe(await page.evaluate(() => window.lab.hash()));
   await page.reload();
-  await expect(zoneLink(page)).toHaveText('90 ms each way');
+  await expect(zoneLink(page)).toHaveText('to west: 90 ms each way');
   expect(await page.evaluate(() => window.lab.run('zones'))).toMatchObject({
     text: expect.stringContaining('Zone east: S3, c2 and c3'),
   });
@@ -76,13 +76,13 @@ test('the first zone starts far from the other stores, its arrow changes the lat
   const before = await commands(page);
   await fromMore(nodeOf(page, 's3'), 'Zone east');
   const way = page.getByRole('button', { name: /^Links between zone east and/ });
-  await expect(way).toHaveText('80 ms each way');
+  await expect(way).toHaveText('to east: 80 ms each way');
   await way.click();
   await expect(page.getByRole('menu')).toContainText('Links between zone east and');
   await chooseEntry(page, /^150/);
-  await expect(way).toHaveText('150 ms each way');
+  await expect(way).toHaveText('to east: 150 ms each way');
   await page.keyboard.press('Control+z');
-  await expect(way).toHaveText('80 ms each way');
+  await expect(way).toHaveText('to east: 80 ms each way');
   await page.keyboard.press('Control+z');
   await expect.poll(() => commands(page)).toEqual(before);
 });
@@ -116,7 +116,7 @@ test('in a lesson, the latency between two zones can be dragged', async ({ page 
   await page.goto(`./?host=one&storage=memory&step=1${sceneFragment(read.scene)}`);
   for (const words of ['cut', '80 ms each way']) {
     await zoneLink(page).click();
-    await expect(zoneLink(page)).toHaveText(words);
+    await expect(zoneLink(page)).toHaveText(`to west: ${words}`);
   }
 });
 
@@ -129,7 +129,7 @@ test.describe('on a phone', () => {
     const way = page.getByRole('button', { name: /^Links between zones central and east/ });
     await way.tap();
     await item(page, /^Cut all/).tap();
-    await expect(way).toHaveText('cut');
+    await expect(way).toHaveText('to central: cut');
     expect(await faultsAtEverySize(page)).toEqual([]);
   });
 });
