@@ -24,7 +24,7 @@ import {
   type ReplicaStatus,
 } from '../../topics/raft/replica-status.ts';
 import { lastIndexOf } from '../../topics/raft/entry-state.ts';
-import type { Replica } from '../../state/raft.ts';
+import type { Campaign, Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { lastLeadership } from '../../topics/status/region-status.ts';
 import { txnLabel } from '../../topics/transactions/txn-words.ts';
@@ -86,6 +86,8 @@ export interface CardModel extends Bounds {
   readonly notes: readonly string[];
   /** The term, the log's extent and the commit index in words, for those who cannot see the disc and the cells. */
   readonly numbers: readonly string[];
+  /** What each voter has answered, while this replica asks for votes. */
+  readonly votes: Campaign['votes'];
   /** The keys that are locked on this replica, whether or not they have tiles. */
   readonly lockedKeys: readonly Bytes[];
   /** If one key is locked, its value and the one that waits, as in `100→70`. Otherwise it is empty. */
@@ -346,6 +348,7 @@ function cardBaseOf(
     behind: hasNotes ? entriesBehind(world, replica, group) : 0,
     notes: hasNotes ? notesOf(world, replica, group, { detail, doomedLabel }) : [],
     numbers: initialized ? numbersOf(replica, isUp) : [],
+    votes: (isUp && hasNotes && replica.campaign?.votes) || [],
     lockedKeys,
     lockedChange: changeWords(world, replica, lockedKeys),
     isFrozen: isUp && replica.mergingInto !== undefined,

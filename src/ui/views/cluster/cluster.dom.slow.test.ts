@@ -70,6 +70,29 @@ test('a power switch kills its store and restarts it, by a click or a key', asyn
   expect(power()).toEqual(['true', 'true', 'true']);
 });
 
+test('a candidate shows each voter’s answer, and a store that is far behind says where its log ends', async () => {
+  const page = await openView(
+    'regions',
+    'join s4',
+    'join s5',
+    'config set max-replicas 5',
+    'wait 20s',
+  );
+  const answers = () => attributes(page, '[data-cell="s3 1"] .replica-votes b', 'data-answer');
+  expect(answers()).toEqual([]);
+
+  await page.run('kill s5', ...[1, 2, 3, 4, 5, 6, 7].flatMap((n) => [`put ann ${n}`, 'wait 1s']));
+  expect(page.texts('[data-cell="s5 1"] .log-end')).toEqual([
+    expect.stringMatching(/^log to \d+$/),
+  ]);
+
+  await page.run('kill s1', 'kill s2', 'wait 5s');
+  expect(attributes(page, '[data-cell="s3 1"]', 'aria-label')[0]).toMatch(
+    /1 more vote,.* S4 said yes/,
+  );
+  expect(answers()).toEqual(['coming', 'coming', 'own', 'granted', 'coming']);
+});
+
 test('a click on a log cell selects that entry of that Region, on every replica', async () => {
   const page = await openView('regions', ...THREE_REGIONS, 'put joe 7 --raw', 'wait 1s');
   const selected = () => attributes(page, '.log-entry[aria-pressed=true]', 'aria-label');

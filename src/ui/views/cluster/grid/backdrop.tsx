@@ -42,6 +42,7 @@ export function ColumnBands({
         className="column-band"
         style={styleOf(box)}
         data-tone={isTinted ? tone : undefined}
+        data-size={size}
         data-begins={beginsSpace || undefined}
         data-mark={kind === 'hot' ? 'heat' : undefined}
         data-names={`region:r${region}`}

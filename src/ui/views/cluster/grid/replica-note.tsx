@@ -12,6 +12,7 @@ import type { CardProps } from '../parts/card-parts.tsx';
 import { namesOf, styleOf } from '../parts/place.ts';
 import { Timer } from '../parts/timer.tsx';
 import type { CardSpace } from './card-space.ts';
+import { ReplicaVotes } from './replica-votes.tsx';
 
 interface Note {
   /** Alternatives, from longest to shortest. */
@@ -108,6 +109,8 @@ export function ReplicaNote(props: Props): ReactNode {
   const used = note?.kind === 'note' ? textWidth(text, size, true) : 0;
   // Where a caption has two lines, the countdown takes the second if the note leaves it free.
   const timerRoom = wraps && used > 0 ? (used > width ? 0 : width) : room - (used && used + 12);
+  // Beside the disc, the votes take a line below the note's two.
+  const votesRoom = place === 'below' ? width - used - 10 : height >= 44 && width >= 70 ? width : 0;
   const isServing = card.status === 'leader' || card.rates?.at(-1);
   return (
     <p
@@ -132,6 +135,7 @@ export function ReplicaNote(props: Props): ReactNode {
           {text}
         </span>
       )}
+      <ReplicaVotes votes={card.votes} room={votesRoom} />
     </p>
   );
 }

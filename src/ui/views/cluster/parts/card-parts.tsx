@@ -4,7 +4,7 @@ import type { ComponentProps, ReactNode } from 'react';
 import type { Bytes } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
 import type { CardModel, DrawnRange } from '../../../../projections/pictures/cluster/cards.ts';
-import { longName, series, shown } from '../../../../projections/state/format.ts';
+import { longName, nodeName, series, shown } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import type { StoreCard } from '../../../drawing/store-card.tsx';
 import { boxIn, idOf, NOWHERE, tileIds } from '../layout/layout.ts';
@@ -28,6 +28,16 @@ export function cardPropsOf({ layout: { boxes }, look }: ShapeProps, card: CardM
 export const lockedWords = (keys: readonly Bytes[]): string =>
   t('locked: {keys}', { keys: series(keys.slice(0, 4).map(shown)) });
 
+const voteWords = ({ votes }: CardModel): string[] =>
+  votes.flatMap(({ store, answer }) =>
+    answer === 'own' || answer === 'coming'
+      ? []
+      : t('{store} said {isYes, select, true {yes} other {no}}', {
+          store: nodeName(store),
+          isYes: answer === 'granted',
+        }),
+  );
+
 /** The props that make a card a cell of the ARIA grid. Its name has every fact that the card draws at any size. */
 export function cellOf({
   card,
@@ -38,6 +48,7 @@ export function cellOf({
     t('{store}, Region {region}', { store: longName(store), region }),
     role,
     ...notes,
+    ...voteWords(card),
     ...card.gap.slice(-1),
     ...(isPlain ? [] : numbers),
     ...(lockedKeys.length > 0 ? [lockedWords(lockedKeys)] : []),
