@@ -99,7 +99,9 @@ function notePlace(props: Props): CardSpace['note'] {
   if (hasYetToSplit && head.width > 64 && height >= 60)
     return { kind: 'caption', x: 10, y: 0, width: head.width - 14, height: head.height };
   const used = card.log.findLastIndex(({ state }) => state !== 'missing') + 1;
-  const x = used === 0 ? 0 : card.log.length * cellWidth + 10;
+  // A log that ends before these indexes says so in the first cell's place.
+  const cells = used === 0 ? Math.min(1, card.log.length) : card.log.length;
+  const x = cells === 0 ? 0 : cells * cellWidth + 10;
   return space.note.kind === 'tag' &&
     isLogNamed &&
     log.width - x >= NOTE_WIDTH[moveWords === null ? 'usual' : 'move']
