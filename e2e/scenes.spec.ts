@@ -160,7 +160,7 @@ test('in a scene, the console opens, time can advance, and no click on Next is l
   await expect(page.locator('.bench')).toBeVisible();
   await showView(page, 'Cluster');
   // A hovered link must not turn red, because red marks a cut link.
-  const lane = page.locator('.wire[data-link=s2-s3]');
+  const lane = page.locator('.wire[data-names~="link:s2-s3"]');
   const red = await page.evaluate(() => {
     const probe = document.createElement('i');
     probe.style.color = 'var(--fault)';

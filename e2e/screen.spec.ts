@@ -94,7 +94,7 @@ test('a message in flight is lost if its link is cut', async ({ page }) => {
 
   const pair = [flight.from, flight.to].toSorted().join('-');
   await page.keyboard.press('x');
-  await page.locator(`[data-link="${pair}"] .wire-hit`).dispatchEvent('click');
+  await page.locator(`[data-names~="link:${pair}"] .wire-hit`).dispatchEvent('click');
   await expect(story(page)).toContainText('You cut the link between');
   await expect(page.locator(`[data-link="${pair}"][data-mark=cut]`)).toBeAttached();
 

@@ -64,7 +64,8 @@ export async function fingerOn(page: Page) {
 }
 
 export const card = (page: Page, node: string) => page.locator(`main [data-node=${node}]`).first();
-export const lane = (page: Page, pair: string) => page.locator(`[data-link="${pair}"] .wire-hit`);
+export const lane = (page: Page, pair: string) =>
+  page.locator(`[data-names~="link:${pair}"] .wire-hit`);
 export const square = (page: Page, way: string) => page.locator(`.link-square[data-way="${way}"]`);
 
 /** Chooses an item from an entity's context menu. */

@@ -28,11 +28,13 @@ import { leavingStore } from './remarks.ts';
 import { isListComplete, replicaKey } from './replica-keys.ts';
 import { FRESH_FOR } from './store-keys.ts';
 
-/** The label for a replica's role. An uninitialized replica does not know its role, so use the Region's peers. */
+/** An uninitialized replica does not know its role, so this asks the Region's peers. */
+export const isNewLearner = (world: World, { region, peer, initialized }: Replica): boolean =>
+  !initialized &&
+  world.regions[region]?.region.peers.find(({ id }) => id === peer)?.role === 'Learner';
+
 export function roleWord(world: World, replica: Replica, detail: CardDetail): string {
-  const peer = world.regions[replica.region]?.region.peers.find(({ id }) => id === replica.peer);
-  const isNewLearner = !replica.initialized && peer?.role === 'Learner';
-  const role = isNewLearner ? 'learner' : roleOf(replica);
+  const role = isNewLearner(world, replica) ? 'learner' : roleOf(replica);
   // Plain cards are for beginners, who have not learned about pre-vote yet.
   return detail === 'plain' && role === 'pre-candidate' ? t('asks for votes') : roleLabel(role);
 }

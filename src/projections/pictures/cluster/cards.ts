@@ -35,6 +35,7 @@ import {
   emptyWords,
   entriesBehind,
   gapWordings,
+  isNewLearner,
   membershipWords,
   notesOf,
   numbersOf,
@@ -103,6 +104,8 @@ export interface CardModel extends Bounds {
   readonly received: number | null;
   /** The leader that sent the snapshot, once it has fully arrived and is being installed. */
   readonly snapshotFrom: NodeId | null;
+  /** The leader whose snapshot a new learner still waits for. */
+  readonly awaits: NodeId | null;
   readonly log: readonly LogCell[];
   /** Wordings of a warning that the replica needs entries that the leader's log no longer has. Usually there are none. */
   readonly gap: readonly string[];
@@ -354,6 +357,10 @@ function cardBaseOf(
     isFrozen: isUp && replica.mergingInto !== undefined,
     instead: emptyWords(world, replica, isUp && snapshotProgress === 1),
     snapshotFrom: isUp && snapshotProgress === 1 ? (sender?.store ?? null) : null,
+    awaits:
+      isUp && isNewLearner(world, replica) && snapshotProgress !== 1
+        ? (leaderOf(world, region)?.store ?? null)
+        : null,
     received: isUp ? snapshotProgress : null,
     log,
     gap: hasNotes && detail !== 'plain' ? gapWordings(world, replica) : [],

@@ -93,6 +93,23 @@ test('a candidate shows each voter’s answer, and a store that is far behind sa
   expect(answers()).toEqual(['coming', 'coming', 'own', 'granted', 'coming']);
 });
 
+test('a leader’s arc selects its link and shows a cut, and a new learner names its snapshot’s sender', async () => {
+  const page = await openView('regions', 'wait 1s');
+  const arc = '.wire[data-mark=thread][data-link=s1-s2]';
+  await page.click(page.css(`${arc} .wire-hit`));
+  expect(page.css(arc).dataset['selected']).toBe('true');
+
+  await page.run('cut s1 s2', 'wait 100ms');
+  expect(page.css(arc).dataset['tone']).toBe('fault');
+
+  await page.run('heal', 'join s4', 'wait 1s', 'operator add transfer-peer r1 s3 s4');
+  await page.run("wait until {messages().some(m => m.kind == 'snapshot')}");
+  await glide(page);
+  expect(page.texts('[data-cell="s4 1"] .replica-empty')).toEqual([
+    expect.stringContaining('waits for S1’s snapshot'),
+  ]);
+});
+
 test('a click on a log cell selects that entry of that Region, on every replica', async () => {
   const page = await openView('regions', ...THREE_REGIONS, 'put joe 7 --raw', 'wait 1s');
   const selected = () => attributes(page, '.log-entry[aria-pressed=true]', 'aria-label');

@@ -4,6 +4,7 @@
 import { cross, pairs } from 'd3';
 import { t } from '../../../../language/translate.ts';
 import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
+import { connects } from '../../../../projections/pictures/cluster/store-groups.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { centreOf } from '../../../drawing/geometry.ts';
@@ -14,6 +15,9 @@ import { WAIT_TONES, type DrawnCluster, type PictureLine } from '../layout/lines
 import { steppedPath, topOf } from '../layout/routes.ts';
 import { cardSpace, ROW_INSET } from './card-space.ts';
 import { laneBelow } from './grid-routes.ts';
+
+/** In a narrower gutter, the arcs are too close to each other and to the cards to take clicks for their links. */
+const CLICKABLE_GUTTER = 30;
 
 const MOVE = { tone: 'replication', mark: 'move', isDashed: false } as const;
 
@@ -27,11 +31,11 @@ export const gridLines = (drawn: DrawnCluster): PictureLine[] => [
 
 /**
  * Joins each Region's replicas: by the arcs on which its leader's heartbeats travel if there is room for them, and else by
- * a straight line. A line to a store that is down is dashed, and none crosses a partition.
+ * a straight line. A line to a store that is down or over a cut link is dashed, and none crosses a partition.
  */
 function groupLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
   const { plan, boxes, ranges, cards } = layout;
-  const { sides = [plan.stores] } = overview;
+  const { sides = [plan.stores], faults } = overview;
   return ranges.flatMap(({ region, startKey }) => {
     const { x, disc, size, height, gutter } = cardSpace(plan, startKey);
     const [top, bottom] = size === 'disc' ? [disc.y, disc.y + disc.height] : [0, height];
@@ -44,11 +48,21 @@ function groupLines({ overview, layout, routes }: DrawnCluster): PictureLine[] {
     );
     const line = (a: CardModel, b: CardModel, lane: Lane | null): PictureLine | [] => {
       const isJoined = sides.some((side) => side.includes(a.store) && side.includes(b.store));
-      const isDashed = a.status === 'down' || b.status === 'down';
+      const link = gutter >= CLICKABLE_GUTTER && { from: a.store, to: b.store };
+      const isCut =
+        gutter > 0 && faults.some((it) => it.tone === 'fault' && connects(it, a.store, b.store));
+      const isDashed = isCut || a.status === 'down' || b.status === 'down';
       const id = `${startKey} ${a.store} ${b.store}`;
       return lane === null || !isJoined
         ? []
-        : { id, lane, tone: 'plain', mark: 'thread', isDashed };
+        : {
+            id,
+            lane,
+            tone: isCut ? 'fault' : 'plain',
+            mark: 'thread',
+            isDashed,
+            ...(link && { link }),
+          };
     };
     const leaders = members.filter(({ status }) => status === 'leader');
     if (gutter === 0)

@@ -4,6 +4,7 @@ import { memo, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
 import { fitted, fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
+import { nodeName } from '../../../../projections/state/format.ts';
 import { asksForVotes } from '../../../../projections/topics/raft/replica-status.ts';
 import { Icon } from '../../../components/icon.tsx';
 import { Padlock } from '../../../drawing/key-tile.tsx';
@@ -36,7 +37,8 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   const hasCard = space.size !== 'disc';
   const hasArrow =
     size === 'line' && log.width > 0 && data.width > 0 && card.amount?.kind !== 'vote';
-  const summary = size === 'marks' && card.amount ? '' : (card.amount?.words ?? card.instead);
+  const instead = fitting([...awaitedWordings(card), card.instead], 14, data.width);
+  const summary = size === 'marks' && card.amount ? '' : (card.amount?.words ?? instead);
   return (
     <StoreCard
       {...cellOf(props)}
@@ -82,6 +84,15 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
     </StoreCard>
   );
 }, equalPlain);
+
+/** A move's arrow begins at the old replica, so the new one says who sends its data. */
+const awaitedWordings = ({ awaits }: CardProps['card']): string[] =>
+  awaits === null
+    ? []
+    : [
+        t('no data yet: waits for {store}’s snapshot', { store: nodeName(awaits) }),
+        t('waits for {store}’s snapshot', { store: nodeName(awaits) }),
+      ];
 
 /** A card that has not split yet has its disc in its own Region's column, in line with that Region's other replicas. */
 const discSpace = ({ space, logSpace, hasYetToSplit }: Props): CardSpace =>

@@ -22,9 +22,15 @@ interface Props {
 
 export function LineLayer({ lines, children }: Props): ReactNode {
   const selected = entityOf(useViewer((viewer) => viewer.selection));
-  const linkAttributes = ({ from, to }: NonNullable<PictureLine['link']>) => ({
+  const linkAttributes = (
+    { from, to }: NonNullable<PictureLine['link']>,
+    mark: PictureLine['mark'],
+  ) => ({
+    'data-link': `${from}-${to}`,
     'data-selected': isSameEntity(selected, { type: 'link', from, to, both: true }) || undefined,
-    'data-names': namesOf(`link:${from}-${to}`, `link:${to}-${from}`),
+    // A Region's arc can be clicked for its link, but a lesson points only at the link's own arc.
+    'data-names':
+      mark === 'thread' ? undefined : namesOf(`link:${from}-${to}`, `link:${to}-${from}`),
   });
   return (
     <>
@@ -36,8 +42,7 @@ export function LineLayer({ lines, children }: Props): ReactNode {
             data-tone={tone}
             data-mark={mark}
             data-idle={isIdle || undefined}
-            data-link={link && id}
-            {...(link && linkAttributes(link))}
+            {...(link && linkAttributes(link, mark))}
           >
             {link && <path className="wire-hit" d={pathOf(lane)} />}
             <path d={pathOf(lane)} strokeDasharray={isDashed ? '4 4' : undefined} />
