@@ -97,17 +97,17 @@ function withTiles({ width, height }: Size, discSize: number, marks: number): In
  * The disc shrinks to the line on which messages travel.
  */
 function withRate({ width, height }: Size): Inside {
-  const roleLine = height >= 60 ? 20 : 0;
-  const marks = height < 48 ? 6 : 10;
-  const y = (height - marks - 19 + roleLine) / 2;
   const body = { x: 7, width: width - 14 };
+  // Only a tall card has a line each for its role, its log and its rate. Marks in a low one would bury the load.
+  const isTall = height >= 60;
+  const y = height / 2 - 5;
   return {
-    head: { width, height: roleLine && y },
+    head: { width, height: isTall ? y : 0 },
     disc: { x: width - 14, y: 0, width: 0, height },
-    log: { ...body, y: y + 1, height: marks },
+    log: isTall ? { ...body, y: y + 1, height: 10 } : NOWHERE,
     cellWidth: MARK_WIDTH,
     isLogNamed: false,
-    note: { ...body, kind: 'caption', y: y + marks + 3, height: 16 },
+    note: { ...body, kind: 'caption', y: y + (isTall ? 14 : -3), height: 16 },
     data: NOWHERE,
   };
 }
