@@ -37,6 +37,7 @@ export function foldRegionData(
     at: world.at,
     content,
     before: previousValues,
+    tombstones: tombstonesUnder(world, content, previousValues),
   });
   apply(world, region, content);
 }
@@ -49,6 +50,20 @@ function overwritten(region: RegionState, content: EntryContent): AppliedEntry['
   return content.type === 'delete-range' && content.space === 'raw'
     ? region.data.slice(...indexRangeOf(region, content))
     : NONE;
+}
+
+function tombstonesUnder(
+  { rawTombstones }: World,
+  content: EntryContent,
+  before: AppliedEntry['before'],
+): readonly string[] {
+  const keys =
+    content.type === 'delete-range' && content.space === 'raw'
+      ? rawTombstones.filter((key) => isInRange(key, content))
+      : before.flatMap(([key]) =>
+          rawTombstones[countWhile(rawTombstones, (each) => each < key)] === key ? key : NONE,
+        );
+  return keys.length > 0 ? keys : NONE;
 }
 
 /** Returns the start and end positions of a key range in the Region's sorted data. */

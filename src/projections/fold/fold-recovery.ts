@@ -25,6 +25,7 @@ import {
 import type { LogEntry } from '../state/raft.ts';
 import { TXN_KEYS } from '../state/stored.ts';
 import type { World } from '../state/world.ts';
+import { setTombstone } from './fold-data.ts';
 import { foldDestroyed } from './fold-mvcc.ts';
 import { addGap } from './stored-rows.ts';
 
@@ -145,15 +146,25 @@ function revertToSurvivor(
   const affectedRegions = Object.values(world.regions).filter(
     (part) => part === regionState || regionsOverlap(part.region, region),
   );
-  const isInside = ([key]: readonly [Bytes, unknown]) => regionHolds(region, boundOf('raw', key));
+  const holds = (key: Bytes) => regionHolds(region, boundOf('raw', key));
+  const isInside = ([key]: readonly [Bytes, unknown]) => holds(key);
   const pairs = [...world.recovery.unplaced, ...affectedRegions.flatMap((part) => part.data)];
   const data = new Map<Bytes, Bytes | null>(pairs.filter(isInside));
+  const put = (key: Bytes, value: Bytes | null, isTombstone: boolean): void => {
+    data.set(key, value);
+    setTombstone(world, key, isTombstone);
+  };
   // Undo the lost entries, newest first. An entry's `before` holds the previous values of the keys that it changed.
-  for (const { before } of lost.toReversed())
-    for (const [key, value] of before.filter(isInside)) data.set(key, value);
+  for (const { before, tombstones } of lost.toReversed()) {
+    for (const [key, value] of before.filter(isInside)) put(key, value, false);
+    for (const key of tombstones.filter(holds)) put(key, null, true);
+  }
+  // A Region that is created empty has no tombstones either, not even those that are older than the tracked entries.
+  if (survivor === null) for (const key of world.rawTombstones.filter(holds)) put(key, null, false);
   if (event.type === 'raftstore/region-salvaged') {
     const contents = world.recovery.salvageable[`${store} ${event.from.id}`] ?? [];
-    for (const [key, value] of contents.flatMap(writesIn).filter(isInside)) data.set(key, value);
+    for (const [key, value] of contents.flatMap(writesIn).filter(isInside))
+      put(key, value, value === null);
   }
   const regions = own(world, world, 'regions');
   // Shrink or remove the overlapping Regions. Keys left without a Region stay `unplaced` until theirs is recovered.
@@ -188,7 +199,8 @@ function revertToSurvivor(
     const before = entry.before.filter((pair) => !isInside(pair));
     const isFullyReverted =
       covers(region, entry.region) || (entry.region.id === region.id && before.length === 0);
-    return isFullyReverted ? [] : [{ ...entry, before }];
+    const tombstones = entry.tombstones.filter((key) => !holds(key));
+    return isFullyReverted ? [] : [{ ...entry, before, tombstones }];
   });
   const loss = { at: world.at, keys: region, entries: lost };
   if (lost.length > 0) recovery.losses = [...recovery.losses, loss].slice(-LOSSES_KEPT);

@@ -21,6 +21,8 @@ export interface AppliedEntry extends EntryPlace {
   readonly content: EntryContent;
   /** The raw keys that the entry changed, with their previous values. */
   readonly before: readonly (readonly [Bytes, Bytes | null])[];
+  /** The raw keys whose tombstones the entry overwrote or removed. In `before`, a tombstone looks like no row at all. */
+  readonly tombstones: readonly Bytes[];
 }
 
 export interface StageMark {

@@ -52,6 +52,8 @@ if (count === undefined) storms.push(['members', 94], ['members', 5044]);
 if (count === undefined) storms.push(['liars', 71399]);
 // With this seed, the store that has applied the most is destroyed.
 if (count === undefined) storms.push(['recovery', 8305]);
+// With this seed, a recovery loses the deletion of a key that never had a value.
+if (count === undefined) storms.push(['recovery', 4405]);
 const totals: Record<string, number> = {};
 
 test.each(storms)(
