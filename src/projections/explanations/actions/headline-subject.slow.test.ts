@@ -134,10 +134,13 @@ async function* headlinesOf(lab: ClusterLab): AsyncGenerator<Narration> {
 }
 
 const RUNS = Number(process.env['LOOM_HEADLINE_RUNS'] ?? sampled(EPISODES.length, 66));
+const SEEDS = new Set(Array.from({ length: RUNS }, (_, i) => i + 1));
+// With this seed, a store is removed from its Region while it is cut off, and keeps asking for votes.
+SEEDS.add(49);
 
 test('every headline’s Why is about that headline', async () => {
   const wrong = new Set<string>();
-  for (let seed = 1; seed <= RUNS; seed++) {
+  for (const seed of SEEDS) {
     const rng = newRng(seed, 'headlines');
     const { lab } = await listener(seed);
     await lab.run('join c2');

@@ -8,7 +8,7 @@ import { pdNode } from '../../topics/cluster/pd-group.ts';
 import { operation, replicasOf } from '../../topics/cluster/selectors.ts';
 import { lastLeadership } from '../../topics/status/region-status.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
-import { missingStores } from '../narrator/cluster-problems.ts';
+import { isInElection } from '../narrator/cluster-problems.ts';
 import { operatorsOf } from '../narrator/moves.ts';
 import type { Claim, Narration, NarrationKind } from '../narrator/narration.ts';
 import type { WhySubject } from '../why/answer/subject.ts';
@@ -77,10 +77,9 @@ const vacancy: Finder = (world, narration) => {
 
 /** A store that is asking for votes. One that is out may be asking too, but nobody hears it. */
 const candidate: Finder = (world, narration) => {
-  const missing = missingStores(world);
   const found = regionsOf(narration)
     .flatMap((id) => replicasOf(world, id))
-    .find(({ store, campaign }) => campaign !== null && !missing.includes(store));
+    .find((replica) => replica.campaign !== null && isInElection(world, replica));
   return found && { type: 'store', store: found.store, region: found.region };
 };
 

@@ -3,7 +3,7 @@
 
 import { assertNever } from '../../../base/assert.ts';
 import { paragraph, t } from '../../../language/translate.ts';
-import { PD_NODE, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import { PD_NODE, storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { isPdGroup, pdLeader } from '../../topics/cluster/pd-group.ts';
 import { isAlive, isPaused } from '../../topics/cluster/selectors.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
@@ -96,6 +96,17 @@ export const missingStores = untilChange((world): NodeId[] => {
   const short = shortfallsOf(world);
   return missingVoters(world, [...short.stopped, ...short.noSpare, ...short.reduced]);
 });
+
+/**
+ * Whether a store's request for votes is part of its Region's election. Nobody hears a store that is out. One that was
+ * removed from the Region while it was out keeps asking too, and no longer counts as missing.
+ */
+export const isInElection = (
+  world: World,
+  { store, region }: { readonly store: NodeId; readonly region: RegionId },
+): boolean =>
+  !missingStores(world).includes(store) &&
+  world.regions[region]?.region.peers.some(({ storeId }) => storeNode(storeId) === store) === true;
 
 /** Whether no safety rule is off, no student's rule has deviated, no disk fakes syncs, and no recovery lost data. */
 export const isSound = (world: World): boolean =>

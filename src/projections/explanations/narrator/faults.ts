@@ -37,6 +37,7 @@ import {
   type Wording,
 } from './narration.ts';
 import {
+  isInElection,
   isSound,
   missingStores,
   outClaims,
@@ -168,7 +169,7 @@ export function narrateElections(world: World, issued: UserCommand | undefined):
   const vacantIds = leaderless.map(({ id }) => id);
   const claims = regionClaims(vacantIds, 'vacant');
   const pace = leaderless.some(({ status }) => status.kind === 'electing') ? 'watch' : 'wait';
-  if (world.timeline.campaigns.some(({ at, store }) => at >= since && !missing.includes(store)))
+  if (world.timeline.campaigns.some((each) => each.at >= since && isInElection(world, each)))
     return narrating('electing', pace, [...claims, { type: 'campaigned', since }])(
       t('The stores vote for a leader.'),
       isSound(world)
