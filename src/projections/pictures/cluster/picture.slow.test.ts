@@ -56,15 +56,27 @@ if (count === undefined) storms.push(['recovery', 8305]);
 if (count === undefined) storms.push(['recovery', 4405]);
 const totals: Record<string, number> = {};
 
+/**
+ * A storm ends at its first violation, which a lying disk can cause within seconds. With fewer records than this, a
+ * sample could miss most states, so every moment is compared.
+ */
+const SHORT_STORM = 2000;
+
 test.each(storms)(
   'every card, log, rim, meter and tile is accurate in the %s storm of seed %d',
   { timeout: 120_000 },
   async (kind, seed) => {
-    const { faults, counts } = await comparePicture((await runKind(kind, seed)).recording);
+    const storm = await runKind(kind, seed);
+    const isShort = storm.counts.records < SHORT_STORM;
+    const { faults, counts } = await comparePicture(storm.recording, isShort ? 1e6 : undefined);
+    // A storm may apply no entry, because it ends early or never elects a leader. A successful request proves that it did.
+    const hasServed = storm.counts.ok > 0;
+    if (!hasServed) counts['storms that served no request'] = 1;
     for (const [what, n] of Object.entries(counts)) totals[what] = (totals[what] ?? 0) + n;
     expect(faults.slice(0, 3)).toEqual([]);
-    for (const what of ['cards', 'applied cells', 'groups', 'moments while scrubbing backward'])
-      expect(counts[what], what).toBeGreaterThan(0);
+    const covered = ['cards', 'groups', 'moments while scrubbing backward'];
+    if (hasServed) covered.push('applied cells');
+    for (const what of covered) expect(counts[what] ?? 0, what).toBeGreaterThan(0);
   },
 );
 
