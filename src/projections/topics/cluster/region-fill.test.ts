@@ -81,3 +81,16 @@ test('a meter keeps its rows when the store that has applied the most is destroy
   await runAll(lab, ['wait 4s', 'put a 1 --txn', 'put b 2 --txn', 'wait 2s', 'destroy s1']);
   expect(regionFill(lab.world, 1)).toMatchObject({ count: 2, unit: 'rows' });
 });
+
+test.each(['delete c', 'delete a', 'put b 2', 'delete-range a z'])(
+  'a recovery that loses “%s” leaves the survivor’s tombstones',
+  async (lost) => {
+    const lab = await labOf();
+    await runAll(lab, ['wait 4s', 'put a 1', 'delete b', 'wait 1s', 'isolate s3', 'wait 3s', lost]);
+    await runAll(lab, ['wait 1s', 'destroy s1', 'destroy s2', 'heal', 'wait 4s']);
+    await runAll(lab, ['unsafe remove-failed-stores s1,s2', 'wait 10s']);
+    expect(lab.world.recovery.losses).toHaveLength(1);
+    expect(lab.world.rawTombstones).toEqual(['b']);
+    expect(regionFill(lab.world, 1)).toMatchObject({ count: 2, unit: 'rows' });
+  },
+);
