@@ -32,11 +32,11 @@ async function expectCluster(
   await settled(page);
   expect(await page.evaluate(() => window.lab.status())).toMatchObject(clock);
   await page.evaluate(() => window.lab.stop());
-  await expect(action(page, 'Traffic')).toHaveText(
-    name === 'Traffic' ? 'Leave Traffic' : 'Traffic',
-  );
-  await expect(action(page, 'Traffic')).toHaveAttribute('aria-pressed', `${name === 'Traffic'}`);
-  expect(new URL(page.url()).searchParams.has('traffic')).toBe(name === 'Traffic');
+  // The only link in these tests shares a run of Traffic.
+  const isTraffic = name === 'Traffic' || name === 'From a link';
+  await expect(action(page, 'Traffic')).toHaveText(isTraffic ? 'Leave Traffic' : 'Traffic');
+  await expect(action(page, 'Traffic')).toHaveAttribute('aria-pressed', `${isTraffic}`);
+  expect(new URL(page.url()).searchParams.has('traffic')).toBe(isTraffic);
 }
 
 const REAL_TIME = { speed: 1_000_000, autoPace: false };

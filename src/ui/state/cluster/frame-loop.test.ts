@@ -66,7 +66,7 @@ async function loopUnder(load: string | null, speed = 1e6) {
 
 test('a heavy load is drawn a few times a second, and a command in the next frame', async () => {
   const { during, answer, state } = await loopUnder('load uniform 30/s');
-  expect(during(1600)).toEqual({ requests: 10, frames: 10, notifications: 10 });
+  expect(during(1600)).toEqual({ requests: 8, frames: 8, notifications: 8 });
   answer();
   expect(during(FRAME_MS)).toMatchObject({ requests: 0, notifications: 1 });
   keepSmooth();

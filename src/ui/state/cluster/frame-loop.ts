@@ -37,7 +37,7 @@ const QUIET_EVERY_MS = 230;
 const QUIET_STEP: Micros = 30_000;
 
 /** The length of one batch in real time. Keep it short, because a user's command has to wait for the current batch. */
-const BATCH_MS = 160;
+const BATCH_MS = 200;
 
 const listeners = new Set<FrameListener>();
 /** For each running loop, the function that requests its next frame. */

@@ -2,20 +2,14 @@
 
 import type { ReactNode } from 'react';
 import { clippedToLetters } from '../../../language/text-width.ts';
-import { t, paragraph } from '../../../language/translate.ts';
-import {
-  hasManyRegions,
-  leaderOf,
-  termSpans,
-} from '../../../projections/topics/cluster/selectors.ts';
+import { t } from '../../../language/translate.ts';
 import { programWork } from '../../../projections/pictures/cluster/client-card.ts';
 import { saying, type ClientCard, type Tone } from '../../../projections/pictures/cluster/parts.ts';
-import { storeRemark } from '../../../projections/pictures/cluster/remarks.ts';
 import { clientStep } from '../../../projections/pictures/cluster/txn-work.ts';
 import { requestKind } from '../../../projections/topics/programs/request-steps.ts';
 import { responseWords, subjectOf } from '../../../projections/topics/programs/wire-words.ts';
 import { requestStatusOf, requestRegion } from '../../../projections/topics/programs/wire.ts';
-import { duration, nodeName } from '../../../projections/state/format.ts';
+import { nodeName } from '../../../projections/state/format.ts';
 import type { ProgramRpc } from '../../../projections/state/program.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { SpanKind } from '../../../projections/topics/trace/trace.ts';
@@ -25,13 +19,10 @@ import { useInScene } from '../../state/lesson/scene-store.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { FittedPicture } from '../cluster/fitted-picture.tsx';
 import type { Arrow } from '../cluster/layout/lines.ts';
-import type { Tags } from '../cluster/parts/tags.tsx';
 import { useCallSelection, type CallSelection } from './program-store.ts';
 
 /** A response stays visible for this long after it arrives. */
 const RESPONSE_LINGER: Micros = 100_000;
-/** How long an election is labeled as recent. */
-const RECENT_ELECTION: Micros = 5_000_000;
 
 /** The selected request if it is in flight at this moment, or else the program's newest request. */
 function requestAt(
@@ -62,7 +53,6 @@ function pictureModel(world: World, now: Micros, shown: RegionId, chosen: CallSe
     region,
     clients: [card],
     arrows: exchange === undefined ? [] : arrowsOf(world, now, card.node, exchange),
-    tags: leaderTags(world, now, region),
     verdict: verdictOf(world, exchange, isOpen),
   };
 }
@@ -122,18 +112,6 @@ function verdictOf(world: World, exchange: ProgramRpc | undefined, isOpen: boole
   if (exchange.answer === null) return t('{node} did not answer {rpc}.', { node, rpc });
   const answer = responseWords(world, exchange);
   return t('{node} answered {rpc} with “{answer}”.', { node, rpc, answer });
-}
-
-/** Labels the leader's store with its Region and any recent election, unless the store's header already shows a fault. */
-function leaderTags(world: World, now: Micros, region: RegionId): Tags {
-  const leader = leaderOf(world, region);
-  const age = now - (termSpans(world, region).at(-1)?.leaderFrom ?? -Infinity);
-  const words = paragraph([
-    hasManyRegions(world) ? t('Region {region}.', { region }) : null,
-    age < RECENT_ELECTION ? t('Elected {time} ago.', { time: duration(age) }) : null,
-  ]);
-  if (leader === null || words === '' || storeRemark(world, leader.store) !== null) return {};
-  return { [leader.store]: { look: 'note', tone: 'plain', words } };
 }
 
 export function ProgramPicture(): ReactNode {

@@ -14,7 +14,7 @@ import { pictureLinesOf, type DrawnCluster } from './layout/lines.ts';
 import { LineLayer } from './parts/line-layer.tsx';
 import { MessageLayer } from './parts/message-layer.tsx';
 import { TopicFaces } from './parts/replica-key.tsx';
-import { TagLayer } from './parts/tags.tsx';
+import { tagBands, TagLayer } from './parts/tags.tsx';
 import type { PictureOptions } from './parts/picture-options.ts';
 import type { OpenColumns, PictureShape } from './parts/picture-shape.ts';
 import { boundOfKey } from './use-attention.ts';
@@ -98,6 +98,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
             {...drawn}
             textBox={options.textBox}
             lines={lines}
+            taken={tagBands(tags ?? {}, layout.boxes)}
             hasNumbers={hasNumbers}
             isMeant={options.isMeant}
           />

@@ -32,8 +32,10 @@ export interface ColumnHeadProps {
   readonly isPointedAt: boolean;
   /** Whether to leave out terms and indexes. */
   readonly isPlain: boolean;
-  /** Whether requests are the subject, so that a narrow column names its Region instead of its term. */
-  readonly hasTraffic: boolean;
+  /** What a narrow column says while it has no news. */
+  readonly usualState: 'term' | 'id' | 'nothing';
+  /** Whether labels lie above the first row, where the count of hidden keys would be. */
+  readonly hasTags: boolean;
   /** Whether to leave out the Region's id and size. */
   readonly hidesRegion: boolean;
   /** Whether the Region's id and the number of hidden keys are buttons. */
@@ -205,10 +207,17 @@ function Meter({
 }
 
 /** The line above the cards, which labels their parts: the term, the logs' indexes, and the data. */
-function Ruler({ range, space, isPlain, isLive, hiddenLocks }: ColumnHeadProps): ReactNode {
+function Ruler({
+  range,
+  space,
+  isPlain,
+  isLive,
+  hiddenLocks,
+  hasTags,
+}: ColumnHeadProps): ReactNode {
   const { indexes, commit, term } = range;
   const { log, data, cellWidth, isLogNamed, size, head, perLine } = space;
-  const more = perLine > 0 ? moreWords(range) : null;
+  const more = perLine > 0 && !hasTags ? moreWords(range) : null;
   const locks = perLine > 0 && hiddenLocks.length > 0 ? lockedWords(hiddenLocks) : null;
   const locksWidth = locks === null ? 0 : textWidth(locks, 14, true) + 8;
   const committed = isPlain
@@ -277,7 +286,7 @@ function State({
   isFullest,
   isPlain,
   isPointedAt,
-  hasTraffic,
+  usualState,
 }: ColumnHeadProps): ReactNode {
   const { region, fill, term } = range;
   const ids = [t('Region {region}', { region }), `${region}`];
@@ -287,7 +296,9 @@ function State({
   const fullest = isFullest
     ? [...percent.map((amount) => t('fullest: {amount}', { amount })), t('fullest')]
     : [];
-  const usual = hasTraffic ? ids : isPlain ? percent : [t('term {term}', { term })];
+  const usual = { term: isPlain ? percent : [t('term {term}', { term })], id: ids, nothing: [''] }[
+    usualState
+  ];
   const wordings = [cut, remark ? [remark.words] : [], id, fullest, usual].find(
     (it) => it.length > 0,
   );

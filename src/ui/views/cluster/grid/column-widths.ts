@@ -49,7 +49,9 @@ export function columnWidths(
     count * least + (ranges.length - count) * each <= width;
   const stripe = Math.min(LEAST_WIDTH.disc, (width * CLOSED_SHARE) / ranges.length);
   const steps = [ROOMY_MARKS, LEAST_WIDTH.marks, LEAST_WIDTH.disc].filter((each) => each <= equal);
-  const isNarrow = equal < least;
+  // If every column is relevant, none may be squeezed for the others.
+  const isNarrow =
+    equal < least && (known(relevant).length < ranges.length || equal < LEAST_WIDTH.keysOnly);
   const asked = known([opened ?? [], isNarrow ? relevant : []].flat()).filter(
     (_, i) => i === 0 || fit(i + 1, stripe),
   );

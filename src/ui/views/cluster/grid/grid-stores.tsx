@@ -60,6 +60,9 @@ function GridStores(props: ShapeProps): ReactNode {
   const selectedStore = useSelectedNode();
   const labels = useStoreLabels(props, remarkWidth(props));
   const fullest = options.isBare ? null : fullestOf(ranges, overview.ranges.length);
+  // On a phone, what a reader found on a lock is written where the term would be.
+  const hasChecks = plan.isKeysOnly && plan.topic === 'locks';
+  const usualState = plan.topic === 'load' ? 'id' : hasChecks ? 'nothing' : 'term';
   const cell = (card: CardModel): ReactNode => (
     <ReplicaCard
       key={card.startKey}
@@ -106,7 +109,8 @@ function GridStores(props: ShapeProps): ReactNode {
               isSelected={selection?.type === 'region' && selection.region === range.region}
               isPointedAt={opening.pointedAt.includes(range.region)}
               isPlain={look.isPlain}
-              hasTraffic={plan.topic === 'load'}
+              usualState={usualState}
+              hasTags={!isLive && options.tagsOf !== undefined}
               hidesRegion={options.hidesRegion === true}
               isLive={isLive}
             />

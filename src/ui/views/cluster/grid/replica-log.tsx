@@ -118,7 +118,9 @@ export function ReplicaLog(props: Props): ReactNode {
 
 const CellLines = ({ lines, width }: { lines: readonly string[]; width: number }): ReactNode =>
   lines.map((line, i) => {
-    const { text, size } = fitted([line], [12, 14], width);
+    // A label in one line falls back to its first word, which is its verb or its key.
+    const wordings = lines.length === 1 ? [line, ...line.split(' ', 1)] : [line];
+    const { text, size } = fitted(wordings, [12, 14], width);
     return (
       <span key={i} style={{ fontSize: size }}>
         {text}{' '}

@@ -86,6 +86,9 @@ function noteOf({ card, space: { note, data, size, head, disc }, moveWords }: Pr
       kind: 'rate',
       tone: 'plain',
     };
+  // What a reader found on a tile is written above that tile, in this line.
+  if (size === 'marks' && card.parts.some(({ tiles }) => tiles.some(({ check }) => check)))
+    return null;
   // The disc shows the role too, so its word is left out rather than cut.
   return isCaption && !hasRoleLine
     ? { wordings: [...role, ''], kind: 'role', tone: 'plain' }

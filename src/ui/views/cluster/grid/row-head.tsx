@@ -40,7 +40,7 @@ export function RowHead(props: ShapeProps & { readonly label: StoreCaption }): R
     : { x: row.x + (narrow ? 44 : (hasBar(props) ? 50 : 72) - side / 2), y: lineY - side / 2 };
   const box = {
     ...row,
-    width: narrow ? 44 : remarkWidth(props) + 12,
+    width: narrow ? 44 : hasBar(props) ? queueStart(plan) : NAME_WIDTH.usual,
     height: isUpright && hasSwitch ? row.height / 2 : row.height,
   };
   // While the stores are the options of a question, a click on one answers it.

@@ -40,6 +40,8 @@ function rankOf(flight: Flight): number {
 
 interface Props extends DrawnCluster {
   readonly lines: readonly PictureLine[];
+  /** Areas that other labels take. */
+  readonly taken: readonly Box[];
   readonly textBox: Box | undefined;
   readonly hasNumbers: boolean;
   readonly isMeant: ((flight: Flight) => boolean) | undefined;
@@ -91,7 +93,7 @@ export function MessageLayer(props: Props): ReactNode {
       ),
     [flights, layout, routes, source, hasNumbers],
   );
-  const labels = lines.flatMap(({ label }) => label ?? []);
+  const labels = [...lines.flatMap(({ label }) => label ?? []), ...props.taken];
   const { marks, trails } = useMessageAnimator(
     (now) => positionsAt(messages, now, routes, { labels, textBox: props.textBox, isCrowded }),
     (positions, parts) => {

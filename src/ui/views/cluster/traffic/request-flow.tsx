@@ -11,7 +11,7 @@ import { pathOf } from '../layout/routes.ts';
 import { Tip } from '../parts/line-layer.tsx';
 
 /** In pixels per virtual second. Between two frames of a busy page, a dot must move less than half way to the next. */
-const SPEED = 36;
+const SPEED = 30;
 const SPACING = { least: 14, most: 90 };
 
 export function RequestFlow(props: DrawnCluster & { readonly isMoving: boolean }): ReactNode {
