@@ -98,7 +98,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
             {...drawn}
             textBox={options.textBox}
             lines={lines}
-            taken={tagBands(tags ?? {}, layout.boxes)}
+            taken={isDetached && tags ? tagBands(tags, layout.boxes) : []}
             hasNumbers={hasNumbers}
             isMeant={options.isMeant}
           />
