@@ -65,6 +65,7 @@ function needsRaw(line: string): boolean {
   if (found === null) return false;
   const { word } = found.verb;
   const rest = found.words.join(' ').toLowerCase();
-  if (word === 'load') return !/^(?:names|stop)\b/.test(rest) || rest.includes('--raw');
+  if (word === 'load')
+    return !/^(?:names|keys|transfers|one-account|stop)\b/.test(rest) || rest.includes('--raw');
   return RAW_VERBS.includes(word) || /--(?:space )?raw\b/.test(rest);
 }

@@ -4,11 +4,15 @@ import * as v from 'valibot';
 import { PEOPLE } from '../../base/people.ts';
 import { t } from '../../language/translate.ts';
 import { wordOf } from '../../projections/topics/wording/console-word.ts';
+import { CLIENTS_MAX } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
 import type { ClientsCommand } from '../../sim/commands/clients.ts';
 import {
+  ACCOUNTS_MAX,
   LOAD_KINDS,
+  PERSON,
   RATE_MAX,
+  REQUESTS_KINDS,
   ROUND_MAX,
   TRAFFIC_KEYS,
   TRAFFIC_PATHS,
@@ -29,7 +33,17 @@ import {
   TXN_NAME,
 } from '../syntax/argument-limits.ts';
 import { printDuration } from '../syntax/print-duration.ts';
-import { bytes, count, node, nonEmptyListOf, oneOf, store, time, integer } from './atoms.ts';
+import {
+  bytes,
+  count,
+  missed,
+  node,
+  nonEmptyListOf,
+  oneOf,
+  store,
+  time,
+  integer,
+} from './atoms.ts';
 import { unionSpec, entry, type SpecTable } from './table.ts';
 
 const txnName = v.pipe(
@@ -188,13 +202,12 @@ export function printRequest(req: ClientRequest): string {
   return request.line(plain, null);
 }
 
-/** Matches the personal names that the `load names` workload uses as keys. */
-export const PERSON = /^[a-z]{1,16}\d{0,4}$/;
-
 const person = v.pipe(
   bytes,
   v.regex(PERSON, () => t('must be a name')),
 );
+
+const areDistinct = (names: readonly string[]): boolean => new Set(names).size === names.length;
 
 const load = v.pipe(
   v.strictObject({
@@ -207,10 +220,27 @@ const load = v.pipe(
     path: v.exactOptional(oneOf(TRAFFIC_PATHS)),
     round: v.exactOptional(integer(1, ROUND_MAX)),
     except: v.exactOptional(nonEmptyListOf(person, PEOPLE.length, () => t('must name a key'))),
+    clients: v.exactOptional(nonEmptyListOf(node, CLIENTS_MAX, () => t('must name a client'))),
+    accounts: v.exactOptional(nonEmptyListOf(person, ACCOUNTS_MAX, () => t('must name a key'))),
   }),
   v.check(
-    ({ kind, space, round, except }) => kind === 'names' || !(space ?? round ?? except),
+    ({ kind, space, round, except, accounts }) =>
+      kind === 'names' || kind === 'keys' || !(round ?? except ?? (space && !accounts)),
     () => t('has an option that only a load of names takes'),
+  ),
+  v.check(
+    ({ kind, clients }) =>
+      REQUESTS_KINDS.some((each) => each === kind)
+        ? clients !== undefined && areDistinct(clients)
+        : clients === undefined,
+    () => t('must name different clients if it is a load of Requests, and otherwise none'),
+  ),
+  v.check(
+    ({ kind, space, accounts }) =>
+      kind === 'transfers' || kind === 'one-account'
+        ? space === 'txn' && accounts !== undefined && accounts.length > 1 && areDistinct(accounts)
+        : accounts === undefined,
+    () => t('must name several transactional accounts if it moves money, and otherwise none'),
   ),
   v.check(
     ({ kind, reads, keys, path }) => kind === 'traffic' || (reads ?? keys ?? path) === undefined,
@@ -230,18 +260,24 @@ export const clients: SpecTable<Command, Exclude<ClientsCommand['type'], 'outsid
     { client: node, toEnd: v.boolean() },
     (command) => `${clientPrefix(command.client)}continue${command.toEnd ? ' --all' : ''}`,
   ),
-  load: entry({ client: node, load }, (command) => {
+  load: entry({ client: node, load, missed }, (command) => {
+    const { clients: sharers, accounts } = command.load;
     const { kind, rate, duration, space, round, except, reads, keys, path } = command.load;
     const words = [
       ...(duration === null ? [] : ['for', printDuration(duration)]),
-      ...(space ? ['--txn'] : []),
+      ...(space && !accounts ? ['--txn'] : []),
       ...(round ? ['--round', round] : []),
       ...(except ? ['--except', except.join(',')] : []),
       ...(reads === undefined ? [] : ['--reads', `${reads}%`]),
       ...(keys ? ['--keys', keys] : []),
       ...(path ? ['--path', path] : []),
+      ...(accounts ? ['--accounts', accounts.join(',')] : []),
+      ...(sharers && sharers.length > 1 ? ['--with', sharers.slice(1).join(',')] : []),
     ];
     return [`${clientPrefix(command.client)}load ${kind} ${rate}/s`, ...words].join(' ');
   }),
-  'load-stop': entry({ client: node }, (command) => `${clientPrefix(command.client)}load stop`),
+  'load-stop': entry(
+    { client: node, isShared: flag, missed },
+    ({ client, isShared }) => `${clientPrefix(client)}load stop${isShared ? ' --shared' : ''}`,
+  ),
 };

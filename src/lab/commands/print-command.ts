@@ -56,7 +56,7 @@ function keysOfCommand(command: Command): NamedKeys | null {
     const { space: _space, ...request } = command.request;
     return { space: 'txn', keys, asRaw: { ...command, request } };
   }
-  if (command.type === 'load' && command.load.kind === 'names') {
+  if (command.type === 'load' && ['names', 'keys'].includes(command.load.kind)) {
     const { space = 'raw', ...load } = command.load;
     return { space, keys: [null], asRaw: space === 'raw' ? null : { ...command, load } };
   }

@@ -4,11 +4,13 @@
 import { bytesOf } from '../../base/bytes.ts';
 import type {
   ManualStep,
+  RequestsChange,
   StepRequest,
   TryRequest,
 } from '../../projections/explanations/actions/offer.ts';
 import { clientPrefix, printRequest } from './clients.ts';
 import { wordOf } from '../../projections/topics/wording/console-word.ts';
+import { printDuration } from '../syntax/print-duration.ts';
 
 function stepWords(step: ManualStep): string[] {
   if (step.does === 'commit') return step.stepwise ? ['--step'] : [];
@@ -29,10 +31,16 @@ const printStep = ({ client, step, way, name, formula }: StepRequest): string =>
     ...(formula ? ['--formula', wordOf(bytesOf(formula))] : []),
   ].join(' ');
 
+function printRequests({ choice, rate, duration }: RequestsChange): string {
+  if (rate === 0) return 'requests off';
+  return `requests ${choice} ${rate}/s${duration ? ` for ${printDuration(duration)}` : ''}`;
+}
+
 export function printTry(request: TryRequest): string {
   if (request.type === 'step') return printStep(request);
   if (request.type === 'request')
     return `${clientPrefix(request.client)}try ${printRequest(request.request)}`;
+  if (request.type === 'requests') return printRequests(request);
   if (request.type === 'zone') return `try zone ${request.node} ${request.zone}`;
   if (request.type === 'write' && request.restartsStores) return 'try write --restart';
   if (request.type === 'split' && request.key !== undefined) {

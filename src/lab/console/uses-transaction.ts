@@ -5,6 +5,7 @@ import { verbIn } from './line-verb.ts';
 
 const TXN_VERB = /^(?:begin|commit|rollback|move|lock|insert|read|gc|mvcc|txn-[a-z]+)$/;
 const TXN_ACTION = /^(?:move|conflict|prepare|step|begin|lock|read|abandon|reader)$/;
+const TXN_LOAD = /^(?:transfers|one-account)$/;
 
 /** Whether this verb, such as one in a challenge's `allow`, works only with transactional keys. */
 export const isTransactionVerb = (verb: string): boolean => TXN_VERB.test(verb);
@@ -17,5 +18,6 @@ export function usesTransaction(line: string): boolean {
   const comment = typed.findIndex((word) => word.startsWith('#'));
   const words = comment < 0 ? typed : typed.slice(0, comment);
   if (name === 'try' && TXN_ACTION.test(words[0] ?? '')) return true;
+  if (['requests', 'load'].includes(name) && TXN_LOAD.test(words[0] ?? '')) return true;
   return isTransactionVerb(name) || words.includes('--txn');
 }

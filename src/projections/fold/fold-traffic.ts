@@ -2,8 +2,9 @@
 
 import { countWhile, quantile } from '../../base/sorted.ts';
 import type { EventOfType } from '../../sim/record.ts';
+import { isRequestsLoad } from '../../tikv/client/load.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
-import { isPlain } from '../../tikv/client/request.ts';
+import { isPlain, type ClientRequest } from '../../tikv/client/request.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { CpuEvent } from '../../tikv/cpu/event.ts';
 import { countWrites } from '../../tikv/raftstore/entry-writes.ts';
@@ -19,6 +20,7 @@ import {
   type TrafficSecond,
 } from '../state/traffic.ts';
 import type { World } from '../state/world.ts';
+import { requestsOf } from '../topics/requests/requests.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
 import { sampleWaits } from './fold-load-waits.ts';
 import { measureMoves } from './fold-moves.ts';
@@ -99,12 +101,15 @@ const summaryOf = ({ second, wanted, failed, slowest, times }: SecondCounts): Tr
 export function foldDemand(world: World, at: Micros): void {
   const { rate: before, countedTo } = world.traffic.demand;
   ownCounts(world).wanted += (before * (at - countedTo)) / SECOND;
-  let rate = 0;
+  const requests = requestsOf(world);
+  let rate = requests?.rate ?? 0;
   for (const { load } of Object.values(world.clients))
-    if (load !== null && load.load.space !== 'txn') rate += load.load.rate;
+    if (load !== null && !isRequestsLoad(load.load) && load.load.space !== 'txn')
+      rate += load.load.rate;
   const traffic = own(world, world, 'traffic');
   traffic.demand = { rate, countedTo: at };
   traffic.lastLoad = trafficLoad(world) ?? traffic.lastLoad;
+  traffic.lastRequests = requests?.choice ?? traffic.lastRequests;
 }
 
 /** Sets the length of a store's queue, after adding the time spent at the previous length to this second's total. */
@@ -153,15 +158,19 @@ export function countCopies(
   if (count > 0) ownReplicaCounts(world, store, region).copied += count;
 }
 
+/** The statements of a `names` transaction and a load's GC are not requests that its rate counts. */
+const isCounted = (op: number, request: ClientRequest): boolean =>
+  isLoadOp(op) && (isPlain(request) || request.type === 'move');
+
 export function countStart(world: World, { op, request }: EventOfType<'client/op-started'>): void {
-  if (isLoadOp(op) && isPlain(request)) ownCounts(world).started += 1;
+  if (isCounted(op, request)) ownCounts(world).started += 1;
 }
 
 export function countRetry(world: World, { op, error }: EventOfType<'client/backed-off'>): void {
   if (isLoadOp(op) && error.type === 'timed-out') ownCounts(world).timedOut += 1;
 }
 
-/** Records the latency or failure of a workload's raw operation. Call after `foldClient` has moved it to `ended`. */
+/** Records the latency or failure of a workload's operation. Call after `foldClient` has moved it to `ended`. */
 export function countOperation(
   world: World,
   at: Micros,
@@ -169,7 +178,7 @@ export function countOperation(
   { op, request, outcome }: EventOfType<'client/op-ended'>,
 ): void {
   const ended = world.clients[client]?.ended.at(-1);
-  if (!isLoadOp(op) || !isPlain(request) || ended?.op !== op) return;
+  if (!isCounted(op, request) || ended?.op !== op) return;
   const counts = ownCounts(world);
   if (outcome.status !== 'ok') {
     const { why } = outcome;

@@ -1,6 +1,6 @@
 // Per-second traffic statistics (requests, latencies, queues and CPU use), which outlive their journal records.
 
-import type { Load } from '../../tikv/client/load.ts';
+import type { Load, RequestsLoad } from '../../tikv/client/load.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 
 export interface Traffic {
@@ -21,12 +21,14 @@ export interface Traffic {
   readonly arriving: readonly (readonly [NodeId, RegionId])[];
   /** The workload of the running `load traffic` command, or of the most recent one if none is running. */
   readonly lastLoad: { readonly client: NodeId; readonly load: Load } | null;
+  /** The choice of the Requests that are running or ran last. */
+  readonly lastRequests: RequestsLoad['kind'] | null;
 }
 
 export const SECONDS_KEPT = 3600;
 export const RECENT_KEPT = 60;
 
-/** One second's counts for all raw key workloads. An operation is counted in the second in which it ends. */
+/** One second's counts for the workloads' reads, writes and transfers. An operation is counted in the second in which it ends. */
 interface Operations {
   /** When this second starts, in seconds since the history began. */
   readonly second: number;
@@ -143,4 +145,5 @@ export const newTraffic = (second = 0): Traffic => ({
   demand: { rate: 0, countedTo: 0 },
   arriving: [],
   lastLoad: null,
+  lastRequests: null,
 });

@@ -1,10 +1,12 @@
 // Defines, validates and executes the commands for clients: reads, writes, transactions and workloads.
 
-import { RATE_MAX, type Load } from '../../tikv/client/load.ts';
+import { isRequestsLoad, RATE_MAX, type Load } from '../../tikv/client/load.ts';
 import type { OutsideRequest } from '../../tikv/client/outside.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { parseNodeId, storeNode, type NodeId } from '../../tikv/ids.ts';
-import { commandNode } from '../ask-node.ts';
+import { commandNode, commandNodes } from '../ask-node.ts';
+import type { MissedNodes } from '../node-lifecycle.ts';
+import type { Simulation } from '../simulation.ts';
 import type { CommandRefusal } from './refusal.ts';
 import { actorProblem } from './validation.ts';
 import type { CommandTable } from './table.ts';
@@ -16,9 +18,37 @@ export type ClientsCommand =
   | { readonly type: 'continue-commit'; readonly client: NodeId; readonly toEnd: boolean }
   /** Forwards one request from an external program through a client. */
   | ({ readonly type: 'outside'; readonly client: NodeId } & OutsideRequest)
-  /** Starts a workload, which runs until it is stopped or its duration ends. A client runs only one at a time. */
-  | { readonly type: 'load'; readonly client: NodeId; readonly load: Load }
-  | { readonly type: 'load-stop'; readonly client: NodeId };
+  | LoadCommand;
+
+type LoadCommand = { readonly client: NodeId; readonly missed?: MissedNodes } &
+  /**
+   * Starts a workload, which runs until it is stopped or its duration ends. A client runs only one at a time, and a
+   * cluster only one that clients share.
+   */
+  (
+    | { readonly type: 'load'; readonly load: Load }
+    /** Stops the client's workload or, with `isShared`, the shared workload on all its clients. */
+    | { readonly type: 'load-stop'; readonly isShared?: true }
+  );
+
+/** Returns the clients on which a command starts a load. */
+export const clientsOfLoad = ({
+  client,
+  load,
+}: LoadCommand & { type: 'load' }): readonly NodeId[] => load.clients ?? [client];
+
+/** Gives a shared load to its clients, and takes any earlier one from the others. */
+function shareLoad(sim: Simulation, command: LoadCommand, load: Load | null): Promise<null> {
+  const clients = [...sim.nodes.keys()].filter((node) => parseNodeId(node)?.kind === 'client');
+  return commandNodes(
+    sim,
+    command,
+    clients.map((node) => [
+      node,
+      load?.clients?.includes(node) ? { type: 'load', load } : { type: 'load-leave' },
+    ]),
+  );
+}
 
 function contradictionIn(request: ClientRequest): CommandRefusal | null {
   if (request.type === 'move' && request.from === request.to) return { kind: 'same-account' };
@@ -75,22 +105,27 @@ export const clientCommands: CommandTable<ClientsCommand> = {
     },
   },
   load: {
-    nodes: ({ client }) => [client],
+    nodes: clientsOfLoad,
     lasts: false,
     fault: null,
-    refusal: ({ client, load: { rate, duration } }, world) => {
-      const problem = actorProblem(client, world, 'client', 'start-load');
-      if (problem !== null) return problem;
+    refusal: (command, world) => {
+      const [problem] = clientsOfLoad(command).flatMap(
+        (client) => actorProblem(client, world, 'client', 'start-load') ?? [],
+      );
+      if (problem !== undefined) return problem;
+      const { rate, duration } = command.load;
       if (!Number.isSafeInteger(rate) || rate < 1 || rate > RATE_MAX)
         return { kind: 'bad-load-rate', most: RATE_MAX };
       const fits = duration === null || (Number.isSafeInteger(duration) && duration >= 1000);
       return fits ? null : { kind: 'load-too-short' };
     },
     carryOut: (sim, command) =>
-      commandNode(sim, command, {
-        node: command.client,
-        input: { type: 'load', load: command.load },
-      }),
+      isRequestsLoad(command.load)
+        ? shareLoad(sim, command, command.load)
+        : commandNode(sim, command, {
+            node: command.client,
+            input: { type: 'load', load: command.load },
+          }),
   },
   'load-stop': {
     nodes: ({ client }) => [client],
@@ -98,6 +133,8 @@ export const clientCommands: CommandTable<ClientsCommand> = {
     fault: null,
     refusal: ({ client }, world) => actorProblem(client, world, 'client', 'stop-load'),
     carryOut: (sim, command) =>
-      commandNode(sim, command, { node: command.client, input: { type: 'load-stop' } }),
+      command.isShared
+        ? shareLoad(sim, command, null)
+        : commandNode(sim, command, { node: command.client, input: { type: 'load-stop' } }),
   },
 };

@@ -69,6 +69,7 @@ export interface ClientOptions {
   readonly firstCall: number;
   /** The rules that are currently switched off. */
   readonly broken: { readonly rules: Broken };
+  readonly onEnded?: (op: number, request: ClientRequest, outcome: ClientOutcome) => void;
 }
 
 interface Saved {
@@ -350,6 +351,7 @@ export class KvClient {
     const changed = this.#session.end(op, outcome, sink.now);
     if (changed !== null) sink.emit(changed);
     sink.emit({ type: 'client/op-ended', op, request, outcome });
+    this.#options.onEnded?.(op, request, outcome);
     const isRawCommand = isPlain(request) && !isAutocommit(request);
     if (outcome.status === 'undetermined' && outcome.why.type === 'timed-out' && isRawCommand)
       this.#onWriteTimedOut(outcome.why.node);
@@ -470,9 +472,9 @@ export class KvClient {
     return id;
   }
 
-  /** Starts an operation for a generated workload. A raw operation stays outside any open transaction. */
+  /** Starts an operation for a generated workload. A plain request or GC stays outside the client's session. */
   work(op: number, request: ClientRequest): void {
-    if (!isPlain(request)) return this.request(op, request);
+    if (!isPlain(request) && request.type !== 'gc') return this.request(op, request);
     this.#options.sink.emit({ type: 'client/op-started', op, request });
     if (this.#running.size >= OPERATIONS_MAX)
       return this.#refuse(op, request, { type: 'too-many-operations', limit: OPERATIONS_MAX });

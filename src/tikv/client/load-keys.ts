@@ -3,6 +3,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { PEOPLE } from '../../base/people.ts';
 import type { Load } from './load.ts';
+import { keysOfLoad } from './requests-load.ts';
 import { GROWING_PREFIX, ONE_KEY, trafficOptions } from './traffic.ts';
 
 export function mayWrite(load: Load, key: Bytes): boolean {
@@ -17,6 +18,12 @@ export function mayWrite(load: Load, key: Bytes): boolean {
       const isAhead = Number(round || 1) >= (load.round ?? 1);
       return isAhead && PEOPLE.includes(name) && load.except?.includes(key) !== true;
     }
+    case 'keys':
+      return keysOfLoad(load).includes(key);
+    // A transfer fails if an account is missing, so it creates no key.
+    case 'transfers':
+    case 'one-account':
+      return false;
     case 'traffic': {
       const { keys } = trafficOptions(load);
       if (keys === 'growing') return key.startsWith(GROWING_PREFIX) && /\d{8}$/.test(key);

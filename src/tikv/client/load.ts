@@ -4,14 +4,23 @@
 
 import { PEOPLE } from '../../base/people.ts';
 import { below, chance, pick, type Rng } from '../../base/rng.ts';
-import { SECOND, type Micros } from '../ids.ts';
+import { SECOND, type Micros, type NodeId } from '../ids.ts';
 import type { PlainRequest, TxnClientRequest } from './request.ts';
 
-export const LOAD_KINDS = ['uniform', 'hot', 'append', 'names', 'traffic'] as const;
+/** The loads behind the Requests control, which `requests-load.ts` generates. */
+export const REQUESTS_KINDS = ['keys', 'transfers', 'one-account'] as const;
+export const LOAD_KINDS = [
+  'uniform',
+  'hot',
+  'append',
+  'names',
+  'traffic',
+  ...REQUESTS_KINDS,
+] as const;
 export const TRAFFIC_KEYS = ['all', 'growing', 'one'] as const;
 export const TRAFFIC_PATHS = ['leader', 'any'] as const;
 
-export interface Load extends NameOptions, TrafficOptions {
+export interface Load extends NameOptions, TrafficOptions, RequestsOptions {
   /**
    * `uniform` spreads puts and gets evenly over all keys, `hot` concentrates on a few keys, `append` puts ever-increasing
    * keys, `names` puts people's names in key order, and `traffic` is configured by its options.
@@ -23,9 +32,24 @@ export interface Load extends NameOptions, TrafficOptions {
   readonly duration: Micros | null;
 }
 
-/** Options that apply only to a `names` load. */
+/** Options that apply only to the loads of Requests. */
+export interface RequestsOptions {
+  /** The clients that share the load and its rate. */
+  readonly clients?: readonly NodeId[];
+  /** The accounts between which money moves. */
+  readonly accounts?: readonly string[];
+}
+
+export interface RequestsLoad extends Load {
+  readonly kind: (typeof REQUESTS_KINDS)[number];
+  readonly clients: readonly NodeId[];
+}
+
+export const isRequestsLoad = (load: Load): load is RequestsLoad => load.clients !== undefined;
+
+/** Options for the loads that write people's names. */
 export interface NameOptions {
-  /** If set, each second's keys are written in one transaction. */
+  /** If set, the keys are transactional. A `names` load then writes each second's keys in one transaction. */
   readonly space?: 'txn';
   /** Which pass through the list of names this is. From the second pass on, the number is appended to each name. */
   readonly round?: number;
@@ -45,6 +69,9 @@ export interface TrafficOptions {
 /** The name given to every transaction that a load starts. */
 export const LOAD_TXN = 'load';
 export const ROUND_MAX = 9999;
+/** Matches the names that a load can use as keys. */
+export const PERSON = /^[a-z]{1,16}\d{0,4}$/;
+export const ACCOUNTS_MAX = 9;
 export const RATE_MAX = 200;
 /** The number of keys that `uniform` and `hot` use. */
 const KEYS = 1000;
@@ -111,7 +138,7 @@ export const nextNames = ({ load, done }: RunningLoad, count: number): TxnClient
   { type: 'commit', name: LOAD_TXN },
 ];
 
-/** Returns the next request of any load except `traffic`. It always consumes the same number of random values. */
+/** Returns the next request of a `uniform`, `hot`, `append` or raw `names` load. It always consumes the same number of random values. */
 export function nextRequest(running: RunningLoad, rng: Rng): PlainRequest {
   const { load, done, hotFrom } = running;
   const any = below(rng, KEYS);

@@ -3,7 +3,7 @@
 import type { Rng } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import { KvClient } from '../client/client.ts';
-import { firstLoadOp, LOAD_TIMER, LoadRunner } from '../client/load-runner.ts';
+import { firstLoadOp, LoadRunner } from '../client/load-runner.ts';
 import { Relay, type SavedRelay } from '../client/outside.ts';
 import type { Settings } from '../config.ts';
 import { parseNodeId, type Micros, type NodeId } from '../ids.ts';
@@ -50,12 +50,21 @@ export class ClientNode implements Node {
     const sink = this.#out;
     const first = firstCall(incarnation);
     this.#client = new KvClient(
-      { sink, settings, rng, labels, firstCall: first, broken: this.#broken },
+      {
+        sink,
+        settings,
+        rng,
+        labels,
+        firstCall: first,
+        broken: this.#broken,
+        onEnded: (op, request, outcome) => this.#load.onEnded(op, request, outcome),
+      },
       state?.client,
     );
     const firstOp = firstLoadOp(parseNodeId(options.id)?.number ?? 0, incarnation);
     this.#load = new LoadRunner(
       {
+        client: options.id,
         sink,
         rng: options.loadRng,
         firstOp,
@@ -88,8 +97,8 @@ export class ClientNode implements Node {
       case 'send-failed':
         return this.#onSendFailed(input.to, input.message);
       case 'timer':
-        if (this.#relay.onTimer(input.name)) return;
-        return input.name === LOAD_TIMER ? this.#load.onTimer() : this.#client.onTimer(input.name);
+        if (this.#relay.onTimer(input.name) || this.#load.onTimer(input.name)) return;
+        return this.#client.onTimer(input.name);
       // A client has no disk, so there is nothing to recover when it boots.
       case 'boot':
         return this.#client.refresh();
@@ -103,6 +112,7 @@ export class ClientNode implements Node {
     if (command.type === 'outside') this.#relay.pass(command.op, command.request);
     if (command.type === 'load') this.#load.start(command.load);
     if (command.type === 'load-stop') this.#load.stop('stopped');
+    if (command.type === 'load-leave') this.#load.leave();
     if (command.type === 'kill-at') this.#client.setTrap(command.step);
     if (command.type === 'continue-commit') this.#client.continueCommit(command.toEnd);
     if (command.type === 'break-rules') this.#broken.rules = command.rules;

@@ -28,6 +28,8 @@ export type NodeCommand =
   /** Starts a workload on a client. It runs until it is stopped or its duration ends. */
   | { readonly type: 'load'; readonly load: Load }
   | { readonly type: 'load-stop' }
+  /** Stops a client's workload only if it is one that clients share. */
+  | { readonly type: 'load-leave' }
   /** Makes a client crash at this step of its next commit. Null cancels the crash. */
   | { readonly type: 'kill-at'; readonly step: CommitStep | null }
   /** Resumes a client's paused commit, up to the next step or to the end. */

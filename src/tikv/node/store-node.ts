@@ -284,6 +284,7 @@ export class StoreNode implements Node {
       case 'pd':
       case 'load':
       case 'load-stop':
+      case 'load-leave':
       case 'outside':
       case 'kill-at':
       case 'continue-commit':

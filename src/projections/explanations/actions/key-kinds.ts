@@ -6,6 +6,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { PEOPLE } from '../../../base/people.ts';
 import { plannedNames, type Load } from '../../../tikv/client/load.ts';
 import { mayWrite } from '../../../tikv/client/load-keys.ts';
+import { keysOfLoad } from '../../../tikv/client/requests-load.ts';
 import { keysCreatedBy, spaceOfRequest } from '../../../tikv/client/request.ts';
 import type { Operation } from '../../state/clients.ts';
 import { valueIn } from '../../topics/clients/other-key-space.ts';
@@ -146,6 +147,15 @@ export const takesSamples = (world: World): boolean =>
     (world.samples.raw.length > 0 && world.samples.raw.length < STORED_SAMPLES_MAX)) &&
   rawKeys(world).every(({ key }) => world.samples.raw.includes(key));
 
+/**
+ * Returns the kind of the keys that a planned load writes. They are raw only if the existing ones will stay raw, because
+ * splits at raw keys would remain after the keys become transactional.
+ */
+export const loadKeyKind = (world: World): KeySpace =>
+  newKeyKind(world) === 'raw' && !takesSamples(world) && world.samples.raw.length === 0
+    ? 'raw'
+    : 'txn';
+
 const NAMES = [...new Set(['ann', 'bob', 'joe', 'zoe', 'eve', 'kim', 'max', 'sam', ...PEOPLE])];
 
 /** Returns the names that traffic, or a write with an unknown outcome, may still create. */
@@ -159,7 +169,9 @@ const possibleNames = (world: World): Bytes[] => [
 /** Returns all key names in use, raw or transactional, including those about to be written. */
 export const takenNames = (world: World): Set<Bytes> =>
   new Set([
-    ...runningLoads(world).flatMap(plannedNames),
+    ...runningLoads(world).flatMap((load) =>
+      load.kind === 'keys' ? keysOfLoad(load) : plannedNames(load),
+    ),
     ...(world.dialect.convertsSamples ? [] : possibleNames(world)),
     ...world.samples.converted,
     ...world.samples.raw,

@@ -1,9 +1,9 @@
-// Plans the “Write many keys” action: a workload that writes names that are not in use yet.
+// Plans `try load`: a workload that writes names that are not in use yet.
 
 import { t } from '../../../language/translate.ts';
 import { type Load, namesOfRound, ROUND_MAX } from '../../../tikv/client/load.ts';
 import type { World } from '../../state/world.ts';
-import { newKeyKind, takenNames, takesSamples } from './key-kinds.ts';
+import { loadKeyKind, takenNames } from './key-kinds.ts';
 import { freeClients, noFreeClient, withSetup } from './obstacles.ts';
 import { unavailable, type ActionOffer } from './offer.ts';
 
@@ -28,15 +28,11 @@ export function loadOffer(world: World): ActionOffer {
   while (secondsOf(round) < SECONDS.least && round < ROUND_MAX) round += 1;
   const seconds = Math.min(SECONDS.most, secondsOf(round));
   const except = namesOfRound(round).filter((name) => taken.has(name));
-  // Write raw keys only if the existing ones will stay raw, because splits at raw keys would remain after the keys
-  // become transactional.
-  const isRaw =
-    newKeyKind(world) === 'raw' && !takesSamples(world) && world.samples.raw.length === 0;
   const load: Load = {
     kind: 'names',
     rate: RATE,
     duration: seconds * 1_000_000,
-    ...(!isRaw && { space: 'txn' }),
+    ...(loadKeyKind(world) === 'txn' && { space: 'txn' }),
     ...(round > 1 && { round }),
     ...(except.length > 0 && { except }),
   };

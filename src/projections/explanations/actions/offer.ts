@@ -5,10 +5,11 @@ import type { Bytes } from '../../../base/bytes.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { Mode, StepMark } from '../../../sim/mark.ts';
 import type { ClientRequest, TxnMode } from '../../../tikv/client/request.ts';
-import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import type { World } from '../../state/world.ts';
 import type { Transfer } from '../../topics/bank/accounts.ts';
+import type { RequestsChoice } from '../../topics/requests/requests.ts';
 
 /** One-click actions that set up an event that would be hard to time by hand, such as a tied election. */
 export const STAGED_ACTIONS = ['tie', 'cut', 'abandon', 'reader', 'snapshot'] as const;
@@ -37,6 +38,14 @@ export interface StepRequest {
   readonly formula?: string;
 }
 
+/** A change of the Requests control. A rate of 0 turns the requests off. */
+export interface RequestsChange {
+  readonly type: 'requests';
+  readonly choice: RequestsChoice;
+  readonly rate: number;
+  readonly duration?: Micros;
+}
+
 /** A request for a one-click action. Loom fills in omitted arguments. `prepare` only converts the sample keys. */
 export type TryRequest =
   | {
@@ -55,6 +64,7 @@ export type TryRequest =
     }
   | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }
   | StepRequest
+  | RequestsChange
   | { readonly type: 'zone'; readonly node: NodeId; readonly zone: string }
   | { readonly type: 'write'; readonly restartsStores?: boolean }
   | { readonly type: 'split'; readonly key?: Bytes; readonly region?: RegionId }

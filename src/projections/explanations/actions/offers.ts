@@ -32,6 +32,7 @@ import {
   type TryRequest,
 } from './offer.ts';
 import { requestOffer } from './request-offer.ts';
+import { requestsOffer } from './requests-offer.ts';
 import { divideOffer, scatterOffer, splitOffer } from './split-offer.ts';
 import { zoneNames, zoneOf } from '../../topics/cluster/zone.ts';
 import { abandonOffer, cutOffer, readerOffer, snapshotOffer, tieOffer } from './staged-offers.ts';
@@ -70,6 +71,8 @@ export function offerOf(world: World, tryRequest: TryRequest): ActionOffer {
       return zoneOffer(world, tryRequest.node, tryRequest.zone);
     case 'load':
       return loadOffer(world);
+    case 'requests':
+      return requestsOffer(world, tryRequest);
     case 'tie':
       return tieOffer(world);
     case 'cut':

@@ -1,5 +1,6 @@
 // Describes client requests and workloads in words.
 
+import { requestsChoiceName } from '../requests/requests.ts';
 import { assertNever } from '../../../base/assert.ts';
 import type { Bytes, BytesRange } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -141,6 +142,9 @@ const LOADS: Readonly<Record<Load['kind'], (load: Load) => string>> = {
   hot: () => t('writes, mostly to a few keys'),
   append: () => t('writes to increasing keys'),
   names: () => t('writes of people’s names'),
+  keys: () => t('writes of new keys'),
+  transfers: () => t('transfers between accounts'),
+  'one-account': ({ accounts = [] }) => t('transfers to {account}', { account: accounts[0] ?? '' }),
 };
 
 const LOAD_NAMES: Readonly<Record<Load['kind'], () => string>> = {
@@ -149,6 +153,9 @@ const LOAD_NAMES: Readonly<Record<Load['kind'], () => string>> = {
   append: () => t('append (context: a kind of load)'),
   traffic: () => t('traffic (context: a kind of load)'),
   names: () => t('names (context: a kind of load)'),
+  keys: () => requestsChoiceName('keys'),
+  transfers: () => requestsChoiceName('transfers'),
+  'one-account': () => requestsChoiceName('one-account'),
 };
 
 export const loadName = ({ kind }: Pick<Load, 'kind'>): string => LOAD_NAMES[kind]();

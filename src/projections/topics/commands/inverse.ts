@@ -1,5 +1,7 @@
 // Defines the inverse of each command, for Undo. The table is used while applying records, so it holds no text.
 
+import { isRequestsLoad } from '../../../tikv/client/load.ts';
+import { requestsOf, startCommand } from '../requests/requests.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { LinkState } from '../../state/cluster.ts';
@@ -78,9 +80,14 @@ const INVERSES: ByType<Command, Undo, [world: World]> = {
   'continue-commit': noUndo,
   outside: noUndo,
   load: ({ client, load }, world) =>
-    earlierTraffic(world, client) ??
-    (load.kind === 'traffic' ? [{ type: 'load-stop', client }] : null),
-  'load-stop': ({ client }, world) => earlierTraffic(world, client),
+    isRequestsLoad(load)
+      ? (earlierRequests(world) ?? [{ type: 'load-stop', client, isShared: true }])
+      : (earlierTraffic(world, client) ??
+        (load.kind === 'traffic' ? [{ type: 'load-stop', client }] : null)),
+  'load-stop': ({ client, isShared }, world) =>
+    isShared || requestsOf(world)?.clients.includes(client)
+      ? earlierRequests(world)
+      : earlierTraffic(world, client),
 
   mutate: ({ type, rule, on }) => [{ type, rule, on: !on }],
   'write-rule': ({ type, rule }, world) => [{ type, rule, text: world.written[rule] ?? null }],
@@ -91,6 +98,11 @@ const INVERSES: ByType<Command, Undo, [world: World]> = {
 
 /** Returns the inverse of a command, given the state before it. */
 export const inverseOf = (command: Command, world: World): Undo => byType(INVERSES, command, world);
+
+function earlierRequests(world: World): Undo {
+  const requests = requestsOf(world);
+  return requests && [startCommand({ ...requests.load, clients: requests.clients })];
+}
 
 function earlierTraffic({ clients }: World, client: NodeId): Undo {
   const load = clients[client]?.load?.load;

@@ -15,6 +15,7 @@ const SHARED_PERMISSIONS: Readonly<Record<string, string>> = {
   isolate: 'cut',
   heal: 'cut',
   resume: 'pause',
+  requests: 'load',
 };
 
 /** Returns the word that stands for this console verb and its relatives in a permit's `allow` list. */
