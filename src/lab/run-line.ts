@@ -140,6 +140,8 @@ async function runAction(
       return { ok: true, kind: 'text', text: done.text, at: lab.now() };
     }
     case 'command':
+      // A typed `tune` is planned like a click on its control, which may add stores first.
+      if (action.command.type === 'tune') return runTry(lab, action.command, allowance);
       return refuseIfForbidden(lab, allowance, [action.command]) ?? lab.give(action.command);
   }
 }

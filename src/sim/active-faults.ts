@@ -1,7 +1,9 @@
 // Computes the faults that are still active after a list of commands. They are reapplied when a cluster restarts from its
-// disks with a fresh history, so that dead stores stay dead and cut links stay cut.
+// disks with a fresh history, so that dead stores stay dead and cut links stay cut. A tuned delay or timeout is
+// reapplied with them.
 
 import type { NodeId } from '../tikv/ids.ts';
+import { isTiming, TUNE_CONTROLS, tunedValue } from '../tikv/tuning.ts';
 import { issueCommand } from './carry-out-command.ts';
 import type { Command } from './command.ts';
 import { memoryHosts } from './memory-hosts.ts';
@@ -34,10 +36,16 @@ export async function activeFaultCommands({
   }
   // Copy the zone latencies so that they are not seen as faults. The new cluster gets them from its configuration.
   healthy.network.geography = sim.network.geography;
+  // The same goes for a tuned delay, which is not a fault of each link.
+  healthy.settings = sim.settings;
+  const tunings = TUNE_CONTROLS.filter(isTiming)
+    .map((control) => ({ type: 'tune', control, value: tunedValue(sim.settings, control) }) as const)
+    .filter(({ control, value }) => value !== tunedValue(sim.firstSettings, control));
   const nodes = [...sim.nodes.values()];
   const pairs = nodes.flatMap(({ id: from }) => nodes.map(({ id: to }) => ({ from, to })));
   const rules = new Set([...healthy.broken, ...sim.broken]);
   return [
+    ...tunings,
     ...[...rules]
       .filter((rule) => sim.broken.includes(rule) !== healthy.broken.includes(rule))
       .map((rule): Command => ({ type: 'mutate', rule, on: sim.broken.includes(rule) })),

@@ -8,6 +8,8 @@ import { withDistance, withLabels, withStore, type Geography } from './geography
 import type { Command } from './command.ts';
 import { equalPlain } from '../base/plain.ts';
 import { firstGeography } from './simulation.ts';
+import { settingsFrom, type SettingChanges } from '../tikv/config.ts';
+import { isTiming, LEASE_SETTINGS, tunedSettings, tunedValue } from '../tikv/tuning.ts';
 
 /** Applies a command's effect on zones and latencies. PD's responses are unknown, so label changes count as successful. */
 export function geographyAfter(geography: Geography, command: Command): Geography {
@@ -18,20 +20,40 @@ export function geographyAfter(geography: Geography, command: Command): Geograph
   return withStore(geography, { id: command.request.store, labels: command.request.labels });
 }
 
+/**
+ * Leaves out a tuned delay or timeout, and any lease that was set for that timeout, because a cluster may be unable to
+ * begin with them. `activeFaultCommands` tunes them again.
+ */
+function settingsAfter(given: SettingChanges, commands: readonly TimedCommand[]): SettingChanges {
+  const first = settingsFrom(given);
+  const settings = { ...given };
+  let hasFirstTimeout = true;
+  for (const { command } of commands) {
+    if (command.type === 'config-set') {
+      const isLease = LEASE_SETTINGS.some((name) => name === command.name);
+      if (hasFirstTimeout || !isLease) Object.assign(settings, { [command.name]: command.value });
+    }
+    if (command.type !== 'tune') continue;
+    if (command.control === 'timeout')
+      hasFirstTimeout = command.value === tunedValue(first, 'timeout');
+    if (!isTiming(command.control) || (command.control === 'timeout' && hasFirstTimeout))
+      Object.assign(settings, tunedSettings({ first, current: settingsFrom(settings) }, command));
+  }
+  return settings;
+}
+
 /** Returns the configuration updated with joined nodes, their zones, changed settings and destroyed key ranges. */
 export function clusterAfter(
   cluster: ClusterConfig,
   commands: readonly TimedCommand[],
 ): ClusterConfig {
   const joined = [...(cluster.joined ?? [])];
-  const settings = { ...cluster.settings };
   let { clients, destroyedKeys } = cluster;
   let geography = firstGeography(cluster);
   for (const { command } of commands) {
     geography = geographyAfter(geography, command);
     if (command.type === 'join' && parseNodeId(command.node)?.kind === 'client') clients += 1;
     else if (command.type === 'join') joined.push([command.node, command.labels]);
-    if (command.type === 'config-set') Object.assign(settings, { [command.name]: command.value });
     if (command.type !== 'outside' || command.message.type !== 'txn-request') continue;
     const { request } = command.message;
     if (request.type === 'unsafe-destroy-range')
@@ -41,7 +63,7 @@ export function clusterAfter(
   const next = {
     ...cluster,
     clients,
-    settings,
+    settings: settingsAfter(cluster.settings, commands),
     ...(joined.length === 0 ? {} : { joined }),
     ...(destroyedKeys && { destroyedKeys }),
   };

@@ -2,6 +2,7 @@
 // these functions, so moving a node to another zone does not need an event for each link.
 
 import { equalPlain } from '../base/plain.ts';
+import { microsOf, type Settings } from '../tikv/config.ts';
 import { storeNode, parseNodeId, type Micros, type NodeId } from '../tikv/ids.ts';
 import type { StoreInfo, StoreLabel } from '../tikv/pd/message.ts';
 
@@ -45,6 +46,11 @@ export const zoneTiming = (
 
 export const linkTiming = (geography: Geography, from: NodeId, to: NodeId): LinkTiming | null =>
   zoneTiming(geography, zoneIn(geography, from), zoneIn(geography, to));
+
+export const defaultTimingOf = (settings: Settings): LinkTiming => ({
+  latency: microsOf(settings['network.latency']),
+  jitter: microsOf(settings['network.jitter']),
+});
 
 export const sameTiming = (a: LinkTiming, b: LinkTiming): boolean =>
   a.latency === b.latency && a.jitter === b.jitter;

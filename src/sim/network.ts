@@ -11,7 +11,7 @@ import type { NodeMessage } from '../tikv/node/message.ts';
 import type { LossReason, LinkQuality } from './event.ts';
 import { compareKeys, isBefore, KIND, type InputKey } from './input-key.ts';
 import type { Arrival } from './host.ts';
-import { linkTiming, type Geography, type LinkTiming } from './geography.ts';
+import { linkTiming, sameTiming, type Geography, type LinkTiming } from './geography.ts';
 
 /**
  * The minimum link latency. Nodes can run this far ahead in parallel without missing a message.
@@ -118,7 +118,7 @@ export class Network {
   #flights = new Heap(byKey);
   holds: HoldFilter[] = [];
   held: HeldMessage[] = [];
-  readonly #timing: LinkTiming;
+  #timing: LinkTiming;
   #geography: Geography = { labels: {}, distances: [] };
 
   constructor(seed: number, timing: LinkTiming) {
@@ -134,6 +134,17 @@ export class Network {
   set geography(geography: Geography) {
     if (geography === this.#geography) return;
     this.#geography = geography;
+    this.#retimeLinks();
+  }
+
+  /** Sets the timing of every link that has none of its own and none from its zones. */
+  setDefaultTiming(timing: LinkTiming): void {
+    if (sameTiming(timing, this.#timing)) return;
+    this.#timing = timing;
+    this.#retimeLinks();
+  }
+
+  #retimeLinks(): void {
     this.#lookahead = null;
     for (const [to, { links }] of this.#receivers)
       for (const [from, link] of links)

@@ -5,10 +5,10 @@ import type { Mark } from './mark.ts';
 import { assert, AssertionFailed } from '../base/assert.ts';
 import { newList } from '../base/lists.ts';
 import { interned } from '../base/memoize.ts';
-import { microsOf, settingsFrom, type Settings } from '../tikv/config.ts';
+import { settingsFrom, type Settings } from '../tikv/config.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { lackedBy } from '../tikv/node/all-rules.ts';
-import { nodeRank, PD_NODE, pdNodes, storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
+import { isPdNode, nodeRank, PD_NODE, pdNodes, storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
 import { writtenEntry } from '../tikv/rules/written-rules.ts';
 import { newClock, type NodeClock } from './clock.ts';
 import { STORES_AT_START, type ClusterConfig } from './cluster-config.ts';
@@ -21,7 +21,7 @@ import { Network, type InFlightMessage } from './network.ts';
 import { sameId, WORLD, type RecordId } from './record-id.ts';
 import type { SimNodeStatus, NodeStatuses, ValidationContext } from './commands/validation.ts';
 import type { StoreLabel } from '../tikv/pd/message.ts';
-import { spreadOver, type Geography } from './geography.ts';
+import { defaultTimingOf, spreadOver, type Geography } from './geography.ts';
 
 /** The simulator's bookkeeping for one node: its status, its host, its waiting messages, and when it acts next. */
 export interface WorldNode {
@@ -86,8 +86,8 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   nodeList: readonly WorldNode[] = [];
   hosts: Hosts;
   commands = newList<AnchoredCommand<C>>();
-  /** The current settings, including changes made by commands. */
-  settings: Settings;
+  readonly firstSettings: Settings;
+  #settings: Settings;
   broken: readonly string[];
   /** The expressions that a student has written to replace TiKV's rules, keyed by rule. */
   written: Readonly<Record<string, string>> = {};
@@ -109,19 +109,27 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     this.options = options;
     this.hosts = options.hosts;
     const settings = settingsFrom(options.cluster.settings);
-    this.settings = settings;
+    this.firstSettings = settings;
+    this.#settings = settings;
     this.broken = options.cluster.broken ?? [];
     this.edition = options.edition ?? NEWEST_EDITION;
     this.journal = new Journal(options.isHashed);
     this.seed = options.seed;
     this.now = options.cluster.begins ?? 0;
-    this.network = new Network(options.seed, {
-      latency: microsOf(settings['network.latency']),
-      jitter: microsOf(settings['network.jitter']),
-    });
+    this.network = new Network(options.seed, defaultTimingOf(settings));
     this.network.geography = firstGeography(options.cluster);
     const { labels } = this.network.geography;
     this.setNodes(nodesOfCluster(options.cluster).map((id) => newWorldNode(id, labels[id])));
+  }
+
+  /** The current settings, including changes made by commands. */
+  get settings(): Settings {
+    return this.#settings;
+  }
+
+  set settings(settings: Settings) {
+    this.#settings = settings;
+    this.network.setDefaultTiming(defaultTimingOf(settings));
   }
 
   /** Appends a record that comes from the simulation itself rather than from a node. */
@@ -189,6 +197,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
       statuses: this.statuses(),
       pdLeader: this.pdLeader(),
       settings: this.settings,
+      firstSettings: this.firstSettings,
       broken: this.broken,
       written: this.written,
       edition: this.edition,
@@ -214,13 +223,19 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     return [...this.broken, ...lackedBy(this.edition), ...written];
   }
 
+  /** PD's members keep the tick that they began with. As in a real cluster, their elections are set apart from TiKV's. */
+  #settingsOfPd(): Settings {
+    const tick = 'raftstore.raft-base-tick-interval';
+    return { ...this.settings, [tick]: this.firstSettings[tick] };
+  }
+
   bootOf(node: WorldNode): Boot {
     return {
       node: node.id,
       seed: this.seed,
       incarnation: node.incarnation,
       generation: node.generation,
-      settings: this.settings,
+      settings: isPdNode(node.id) ? this.#settingsOfPd() : this.settings,
       stores: this.options.cluster.stores,
       labels: node.labels,
       broken: this.rulesOff(),

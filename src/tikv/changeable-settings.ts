@@ -1,6 +1,6 @@
 // Lists the settings that can be changed while a cluster runs. (TiKV: components/online_config)
 
-import { settingsFrom, settingsProblem, type SettingName, type Settings } from './config.ts';
+import { runningProblem, settingsFrom, type SettingName, type Settings } from './config.ts';
 
 /** These settings can change at runtime, because components read them each time they are needed. */
 export const changeableSettings: readonly SettingName[] = [
@@ -74,5 +74,5 @@ export function changeSetting(
 ): Settings | string {
   if (!changeableSettings.includes(name)) return `${name} holds for the life of a cluster.`;
   const changed = settingsFrom({ ...settings, [name]: value });
-  return settingsProblem(changed) ?? changed;
+  return runningProblem(changed) ?? changed;
 }

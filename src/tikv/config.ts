@@ -157,7 +157,11 @@ const DEFAULTS = Object.fromEntries(
 export const settingsFrom = (changes: SettingChanges): Settings => ({ ...DEFAULTS, ...changes });
 
 /** Returns a sentence that names the invalid setting and suggests a fix, or null if the changes are valid. */
-export function settingsProblem(changes: Readonly<Record<string, unknown>>): string | null {
+export const settingsProblem = (changes: Readonly<Record<string, unknown>>): string | null =>
+  runningProblem(changes) ?? firstElectionProblem(settingsFrom(changes));
+
+/** Like `settingsProblem`, for a running cluster, whose delay may have been tuned to exceed its election timeout. */
+export function runningProblem(changes: Readonly<Record<string, unknown>>): string | null {
   for (const [name, value] of Object.entries(changes)) {
     const setting = Object.hasOwn(SETTINGS, name)
       ? (SETTINGS as Record<string, Setting>)[name]
@@ -187,7 +191,6 @@ function relationProblem(s: Settings): string | null {
   const tick = s['raftstore.raft-base-tick-interval'];
   const heartbeat = s['raftstore.raft-heartbeat-ticks'];
   const election = s['raftstore.raft-election-timeout-ticks'];
-  const slowest = s['network.latency'] + s['network.jitter'];
   if (s['pd.members'] % 2 === 0)
     return 'pd.members must be 1, 3 or 5: an even number survives no more failures than one less.';
   if (heartbeat >= election)
@@ -198,8 +201,6 @@ function relationProblem(s: Settings): string | null {
     return 'raftstore.raft-store-max-leader-lease must be below the election timeout, or two leaders could answer reads.';
   if (s['network.latency'] - s['network.jitter'] < 1)
     return `network.latency must be at least 1 ms above network.jitter, which is ${s['network.jitter']} ms.`;
-  if (3 * slowest >= election * tick)
-    return 'network.latency is too large for the election timeout: elections would never end. Raise raftstore.raft-election-timeout-ticks or lower network.latency.';
   if (s['disk.fsync'] - s['disk.fsync-jitter'] < 1)
     return `disk.fsync must be at least 1 ms above disk.fsync-jitter, which is ${s['disk.fsync-jitter']} ms.`;
   if (s['coprocessor.region-max-size'] < s['coprocessor.region-split-size'])
@@ -211,6 +212,12 @@ function relationProblem(s: Settings): string | null {
   return s['pd.max-store-down-time'] <= s['pd.max-store-disconnect']
     ? 'pd.max-store-down-time must be above pd.max-store-disconnect.'
     : null;
+}
+
+function firstElectionProblem(s: Settings): string | null {
+  const slowest = s['network.latency'] + s['network.jitter'];
+  const timeout = s['raftstore.raft-election-timeout-ticks'] * s['raftstore.raft-base-tick-interval'];
+  return 3 * slowest >= timeout ? 'network.latency is too large for the election timeout: elections would never end. Raise raftstore.raft-election-timeout-ticks or lower network.latency.' : null;
 }
 
 /** The exclusive upper bound on a store's random election timeout, in ticks. */

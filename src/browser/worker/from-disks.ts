@@ -87,6 +87,8 @@ export async function startFromDisks(
 
 /** Drops invalid settings, because another version of Loom may have accepted some that this one rejects. */
 function validSettings(changes: SettingChanges): SettingChanges {
+  // Settings that depend on each other, such as a Region's limits, may be valid only together.
+  if (settingsProblem(changes) === null) return changes;
   let valid: SettingChanges = {};
   for (const [name, value] of Object.entries(changes)) {
     const candidate = { ...valid, [name]: value };

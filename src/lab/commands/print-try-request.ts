@@ -9,6 +9,7 @@ import type {
   TryRequest,
 } from '../../projections/explanations/actions/offer.ts';
 import { clientPrefix, printRequest } from './clients.ts';
+import { printTuning } from './settings.ts';
 import { wordOf } from '../../projections/topics/wording/console-word.ts';
 import { printDuration } from '../syntax/print-duration.ts';
 
@@ -41,6 +42,7 @@ export function printTry(request: TryRequest): string {
   if (request.type === 'request')
     return `${clientPrefix(request.client)}try ${printRequest(request.request)}`;
   if (request.type === 'requests') return printRequests(request);
+  if (request.type === 'tune') return printTuning(request);
   if (request.type === 'zone') return `try zone ${request.node} ${request.zone}`;
   if (request.type === 'write' && request.restartsStores) return 'try write --restart';
   if (request.type === 'split' && request.key !== undefined) {

@@ -10,7 +10,9 @@ import { SEED_MAX } from '../../sim/recording.ts';
 import { changeableSettings } from '../../tikv/changeable-settings.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { WRITABLE_RULES } from '../../tikv/node/writable-rules.ts';
-import { missed, integer } from './atoms.ts';
+import { isTiming, TUNE_CONTROLS, type Tuning } from '../../tikv/tuning.ts';
+import { printDuration } from '../syntax/print-duration.ts';
+import { count, missed, integer, oneOf } from './atoms.ts';
 import { entry, type SpecTable } from './table.ts';
 
 export const rule = v.pipe(
@@ -22,6 +24,12 @@ export const rule = v.pipe(
 );
 
 export const edition = integer(FIRST_EDITION, NEWEST_EDITION);
+
+export const printTunedValue = ({ control, value }: Tuning): string =>
+  isTiming(control) ? printDuration(value) : String(value);
+
+export const printTuning = (tuning: Tuning): string =>
+  `tune ${tuning.control} ${printTunedValue(tuning)}`;
 
 export const settings: SpecTable<Command, SettingsCommand['type']> = {
   mutate: entry(
@@ -52,6 +60,8 @@ export const settings: SpecTable<Command, SettingsCommand['type']> = {
     },
     ({ name, value }) => `config set ${name} ${value}`,
   ),
+  // The range of each control depends on the cluster, so the simulation checks it.
+  tune: entry({ control: oneOf(TUNE_CONTROLS), value: count, missed }, printTuning),
   reseed: entry({ seed: integer(0, SEED_MAX), missed }, ({ seed }) => `reseed ${seed}`),
   // Loom issues this command itself and the console has no verb for it, so it is printed as a comment.
   upgrade: entry({ edition, missed }, (command) => `# upgrade to edition ${command.edition}`),

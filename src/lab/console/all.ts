@@ -21,6 +21,7 @@ import { OPERATION_HISTORY, RAFT_QUERY_VERBS } from '../verbs/raft-queries.ts';
 import { HELP, TIME_VERBS } from '../verbs/time.ts';
 import { TXN_QUERY_VERBS } from '../verbs/transactions.ts';
 import { TRY } from '../verbs/try.ts';
+import { TUNE } from '../verbs/tune.ts';
 import type { Verb } from '../verbs/verb.ts';
 import { WHAT_IF } from '../verbs/what-if.ts';
 import { WHY_VERBS } from '../verbs/why.ts';
@@ -32,7 +33,7 @@ const SECTIONS: readonly (readonly [title: () => string, verbs: readonly Verb[]]
   [() => t('Transactions'), [...TXN_VERBS, ...TXN_QUERY_VERBS]],
   [() => t('Nodes'), NODE_VERBS],
   [() => t('PD'), [...PD_VERBS, ...MEMBER_VERBS, UNSAFE]],
-  [() => t('Regions and Raft'), [...RAFT_VERBS, ...SETTING_VERBS, ...RAFT_QUERY_VERBS]],
+  [() => t('Regions and Raft'), [...RAFT_VERBS, TUNE, ...SETTING_VERBS, ...RAFT_QUERY_VERBS]],
   [() => t('Network'), NETWORK_VERBS],
   [() => t('Messages in flight'), MESSAGE_VERBS],
   [() => t('Time'), TIME_VERBS],

@@ -108,6 +108,7 @@ test('every command that users can issue has a row in SAME_LINES', async () => {
     'set-timer': true,
     mutate: true,
     'config-set': true,
+    tune: true,
     'power-cut': true,
     crash: true,
     reseed: true,

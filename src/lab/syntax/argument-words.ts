@@ -78,6 +78,7 @@ export const ARGUMENT_NAMES = {
   subject: () => t('subject'),
   timestamp: () => t('timestamp'),
   transaction: () => t('transaction'),
+  'tune-control': () => t('what to tune'),
   'unsafe-operation': () => t('unsafe operation'),
   value: () => t('value'),
 };
@@ -122,6 +123,7 @@ export const EXPECTED = {
   seed: () => t('a seed'),
   state: () => t('a state'),
   subcommand: () => t('a subcommand'),
+  'tune-control': () => t('something to tune'),
   'unsafe-operation': () => t('an unsafe operation'),
 } satisfies Partial<Record<ArgumentName, () => string>>;
 

@@ -80,6 +80,10 @@ function retime(world: World, link: Writable<LinkState>): void {
 export function foldGeography(world: Writable<World>, geography: Geography): void {
   if (geography === world.geography) return;
   world.geography = geography;
+  retimeLinks(world);
+}
+
+export function retimeLinks(world: World): void {
   for (const { from, to } of Object.values(world.links)) retime(world, ownLink(world, from, to));
 }
 

@@ -32,7 +32,7 @@ import {
 import { majoritiesOf, membersFrom, membersOf, votersIn } from '../state/membership.ts';
 import { isMergedAway } from './fold-merge.ts';
 import { own, ownNode, ownReplica, type Writable } from '../state/copy-on-write.ts';
-import type { Campaign, LogWindow, Replica, Role, VoteAnswer } from '../state/raft.ts';
+import type { Campaign, ElectionTimer, LogWindow, Replica, Role, VoteAnswer } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { foldEntries, withWrites } from './fold-entries.ts';
 
@@ -331,17 +331,37 @@ function lastTickAt(world: World, { store }: Replica, at: Micros, tickMicros: Mi
   return phase + Math.floor((at - phase) / tickMicros) * tickMicros;
 }
 
+/** Keeps the ticks that a replica's timer has counted by `at`, and counts the rest at the new tick's length. */
+export function rescaleTimer(
+  world: World,
+  at: Micros,
+  replica: Writable<Replica>,
+  countedUntil: Micros,
+): void {
+  const { timer, sleep } = replica;
+  if (timer === null) return;
+  const tickMicros = microsOf(world.settings['raftstore.raft-base-tick-interval']);
+  const until = sleep.asleep ? Math.min(sleep.since, countedUntil) : countedUntil;
+  const tickAt = (when: Micros) => lastTickAt(world, replica, when, timer.tickMicros);
+  const total = ticksOf(world, replica, timer);
+  const left = Math.max(1, Math.round((timer.endsAt - tickAt(until)) / timer.tickMicros));
+  const elapsed = Math.max(0, total - left);
+  replica.timer = { ...timer, setAt: at, elapsed, tickMicros, endsAt: at + left * tickMicros };
+}
+
 function updateDeadline(world: World, replica: Writable<Replica>): void {
   const { timer } = replica;
   if (timer !== null) replica.timer = { ...timer, endsAt: deadlineOf(world, replica, timer) };
 }
 
-/** The time at which the timer expires, which depends on whether the replica is the leader. */
-function deadlineOf(world: World, replica: Replica, timer: NonNullable<Replica['timer']>): Micros {
-  const { role } = replica;
+/** A leader checks its quorum after a fixed number of ticks. Other replicas wait for a random number. */
+const ticksOf = ({ settings }: World, { role }: Replica, { ticks }: ElectionTimer): number =>
+  role === 'leader' ? settings['raftstore.raft-election-timeout-ticks'] : ticks;
+
+/** The time at which the timer expires. */
+function deadlineOf(world: World, replica: Replica, timer: ElectionTimer): Micros {
   const { setAt, tickMicros, elapsed } = timer;
-  const ticks =
-    role === 'leader' ? world.settings['raftstore.raft-election-timeout-ticks'] : timer.ticks;
+  const ticks = ticksOf(world, replica, timer);
   const lastTick = lastTickAt(world, replica, setAt, tickMicros);
   return lastTick + Math.max(1, ticks - elapsed) * tickMicros;
 }

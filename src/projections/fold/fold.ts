@@ -69,6 +69,7 @@ import { own, type Writable } from '../state/copy-on-write.ts';
 import { foldTrapMet, foldUndo } from './undo.ts';
 import type { World } from '../state/world.ts';
 import { withWrittenRule } from '../../tikv/rules/written-rules.ts';
+import { foldTuning } from './fold-tuning.ts';
 import { geographyAfter } from '../../sim/cluster-after.ts';
 import { withStore } from '../../sim/geography.ts';
 import {
@@ -115,6 +116,7 @@ function foldCommand(
   markFault(world, at, command, mark);
   noteRepair(world, at, command);
   foldRules(world, command);
+  if (command.type === 'tune') foldTuning(world, at, command);
   foldHolds(world, command);
   // Skip PD commands, because PD may reject a store's new labels. The store changes zones only on `pd/store-changed`.
   if (command.type !== 'pd') foldGeography(world, geographyAfter(world.geography, command));

@@ -7,6 +7,7 @@ import type { Command } from '../../sim/command.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import { inverseOf } from '../topics/commands/inverse.ts';
+import { tunedBy } from '../topics/tune/tuning.ts';
 import { own } from '../state/copy-on-write.ts';
 import type { UndoStep } from '../state/timeline.ts';
 import type { World } from '../state/world.ts';
@@ -16,13 +17,7 @@ const MAX_UNDO_STEPS = 50;
 /** Updates the undo stack for a new command. `world` is the state before the command. */
 export function foldUndo(world: World, command: Command): void {
   const n = world.records - 1;
-  // For a client command, consider only that client's newest undo step, because each workload change replaces the last.
-  const first =
-    'client' in command
-      ? world.undo.findLastIndex(
-          (each) => 'client' in each.command && each.command.client === command.client,
-        )
-      : 0;
+  const first = world.undo.findLastIndex((each) => replaces(command, each.command));
   const undoneIndex = world.undo.findIndex(
     ({ back, done }, index) => index >= first && equalPlain(back[done], command),
   );
@@ -42,6 +37,13 @@ export function foldUndo(world: World, command: Command): void {
   const steps = own(world, world, 'undo');
   steps.push({ n, at: world.at, command, back, done: 0, why });
   if (steps.length > MAX_UNDO_STEPS) steps.shift();
+}
+
+/** Whether a command replaces an earlier one, as a client's workload or a tuned value does. It can undo only the newest. */
+function replaces(command: Command, earlier: Command): boolean {
+  if ('client' in command) return 'client' in earlier && earlier.client === command.client;
+  const control = tunedBy(command)?.control;
+  return control !== undefined && tunedBy(earlier)?.control === control;
 }
 
 /** Changes the inverse of a `kill-at` command to a restart, once the command has actually killed the client. */

@@ -7,7 +7,7 @@ import { LIBRARY_DIALECT, type Dialect } from './dialect.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { memoizeByText } from '../../base/memoize.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
-import { microsOf, settingsFrom, type Settings } from '../../tikv/config.ts';
+import { settingsFrom, type Settings } from '../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { HoldFilter } from '../../sim/network.ts';
 import type { ClientState } from './clients.ts';
@@ -24,7 +24,7 @@ import type { SampleKeys } from './samples.ts';
 import type { SnapshotRows, AppliedData } from './stored.ts';
 import type { Timeline, UndoStep } from './timeline.ts';
 import { newTraffic, type Traffic } from './traffic.ts';
-import { linkTiming, type Geography, type LinkTiming } from '../../sim/geography.ts';
+import { defaultTimingOf, linkTiming, type Geography, type LinkTiming } from '../../sim/geography.ts';
 import type { LoadVerdict } from './bottleneck.ts';
 
 export interface World {
@@ -158,9 +158,15 @@ export function newWorld(): World {
 }
 
 /** Returns the default latency and jitter, which apply unless a link has its own or its zones have a set distance. */
-export const defaultTiming = ({ settings }: StableWorld): LinkTiming => ({
-  latency: microsOf(settings['network.latency']),
-  jitter: microsOf(settings['network.jitter']),
+export const defaultTiming = ({ settings }: StableWorld): LinkTiming => defaultTimingOf(settings);
+
+/** The settings from which a `tune` command computes new ones. */
+export const tuneBasis = ({
+  cluster,
+  settings,
+}: Pick<StableWorld, 'cluster' | 'settings'>): { first: Settings; current: Settings } => ({
+  first: settingsFrom(cluster.settings),
+  current: settings,
 });
 
 /** Returns a link's initial state. Its timing comes from the zones of its nodes, or else from the settings. */

@@ -4,6 +4,7 @@
 import type { Mistake } from '../../base/expression-mistake.ts';
 import type { NodeId, NodeKind } from '../../tikv/ids.ts';
 import type { RecordId } from '../record-id.ts';
+import type { TuneRange, Tuning } from '../../tikv/tuning.ts';
 
 /** The tasks for which a command needs a running node. */
 export type NodeTask =
@@ -114,6 +115,7 @@ export type CommandRefusal =
         | 'not-written';
       readonly rule: string;
     }
+  | { readonly kind: 'bad-tuning'; readonly tuning: Tuning; readonly range: TuneRange }
   | { readonly kind: 'already-upgraded'; readonly edition: number }
   /** The expression parser and the settings validator supply their own error descriptions, in English. */
   | { readonly kind: 'bad-expression'; readonly mistake: Mistake }

@@ -3,16 +3,19 @@
 
 import { assert } from '../../base/assert.ts';
 import { changeSetting } from '../../tikv/changeable-settings.ts';
-import type { SettingName } from '../../tikv/config.ts';
+import { settingsFrom, type SettingName } from '../../tikv/config.ts';
+import { isPdNode } from '../../tikv/ids.ts';
 import type { NodeCommand } from '../../tikv/node/command.ts';
 import { compileWritten, WRITABLE_RULES } from '../../tikv/node/writable-rules.ts';
 import { withWrittenRule } from '../../tikv/rules/written-rules.ts';
+import { isTunable, tunedSettings, tuneRange, type Tuning } from '../../tikv/tuning.ts';
 import { commandNodes } from '../ask-node.ts';
 import { ruleIdOf } from '../broken-rules.ts';
 import type { Reseed } from '../host.ts';
 import type { MissedNodes } from '../node-lifecycle.ts';
 import type { Simulation } from '../simulation.ts';
-import { pdProblem } from './validation.ts';
+import type { CommandRefusal } from './refusal.ts';
+import { pdProblem, type ValidationContext } from './validation.ts';
 import { neverRefused, type CommandTable } from './table.ts';
 import { onNodes } from './fault.ts';
 
@@ -38,6 +41,8 @@ export type SettingsCommand =
       readonly value: number | boolean;
       readonly missed?: MissedNodes;
     }
+  /** Sets one of Tune's controls, and with it every setting that has to follow. */
+  | ({ readonly type: 'tune'; readonly missed?: MissedNodes } & Tuning)
   /** Reseeds every random stream. Values that were already drawn, such as a timeout or a delay, do not change. */
   | { readonly type: 'reseed'; readonly seed: number; readonly missed?: MissedNodes }
   /** Switches every node to a newer edition (version) of the engine's rules. Loom issues this command automatically. */
@@ -117,10 +122,35 @@ export const settingsCommands: CommandTable<SettingsCommand> = {
       const changed = changeSetting(sim.settings, name, value);
       assert(typeof changed !== 'string', 'the setting was checked');
       sim.settings = changed;
-      return broadcast(sim, command, { type: 'configure', name, value });
+      return broadcast(sim, command, { type: 'configure', changes: { [name]: value } });
+    },
+  },
+  tune: {
+    nodes: () => [],
+    lasts: true,
+    fault: null,
+    refusal: tuningRefusal,
+    carryOut(sim, command) {
+      const changes = tunedSettings({ first: sim.firstSettings, current: sim.settings }, command);
+      sim.settings = settingsFrom({ ...sim.settings, ...changes });
+      const nodes = [...sim.nodes.keys()].filter(
+        (node) => command.control !== 'timeout' || !isPdNode(node),
+      );
+      const inputs = nodes.map((node) => [node, { type: 'configure', changes }] as const);
+      return commandNodes(sim, command, inputs);
     },
   },
 };
+
+export function tuningRefusal(
+  { control, value }: Tuning,
+  world: Pick<ValidationContext, 'firstSettings' | 'statuses' | 'pdLeader'>,
+): CommandRefusal | null {
+  const tuning = { control, value };
+  if (!isTunable(world.firstSettings, tuning))
+    return { kind: 'bad-tuning', tuning, range: tuneRange(world.firstSettings, control) };
+  return control === 'replicas' ? pdProblem(world, 'change-settings') : null;
+}
 
 function broadcast(sim: Simulation, command: SettingsCommand, input: NodeCommand | Reseed) {
   const inputs = [...sim.nodes.keys()].map((node) => [node, input] as const);

@@ -23,6 +23,7 @@ export interface ValidationContext {
   readonly geography: Geography;
   /** The current settings, including changes made by commands. */
   readonly settings: Settings;
+  readonly firstSettings: Settings;
   readonly broken: readonly string[];
   /** The expressions that a student wrote to replace rules, keyed by rule. */
   readonly written: Readonly<Record<string, string>>;
@@ -32,7 +33,7 @@ export interface ValidationContext {
 /** Returns why the node cannot perform the task, or null if it is running and of the right kind. */
 export function actorProblem(
   node: NodeId,
-  { statuses }: ValidationContext,
+  { statuses }: Pick<ValidationContext, 'statuses'>,
   needs: NodeKind,
   task: NodeTask,
 ): CommandRefusal | null {
@@ -42,7 +43,7 @@ export function actorProblem(
 }
 
 /** Returns why PD cannot perform the task, or null if it has a running leader. */
-export function pdProblem(world: ValidationContext, task: NodeTask): CommandRefusal | null {
+export function pdProblem(world: Pick<ValidationContext, 'statuses' | 'pdLeader'>, task: NodeTask): CommandRefusal | null {
   if (world.pdLeader === null) return { kind: 'no-pd-leader', task };
   return actorProblem(world.pdLeader, world, 'pd', task);
 }

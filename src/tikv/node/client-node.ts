@@ -118,8 +118,8 @@ export class ClientNode implements Node {
     if (command.type === 'break-rules') this.#broken.rules = command.rules;
     if (command.type === 'set-labels') this.#client.labels = command.labels;
     if (command.type !== 'configure') return;
-    Object.assign(this.#settings, { [command.name]: command.value });
-    if (command.name === 'resolved-ts.enable') this.#client.refresh();
+    Object.assign(this.#settings, command.changes);
+    if ('resolved-ts.enable' in command.changes) this.#client.refresh();
   }
 
   #onMessage(from: NodeId, message: NodeMessage): void {

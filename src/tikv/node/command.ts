@@ -2,7 +2,7 @@
 // sim/command.ts.
 
 import type { Micros, RegionId } from '../ids.ts';
-import type { SettingName } from '../config.ts';
+import type { SettingChanges } from '../config.ts';
 import type { AdminRequest } from '../raftstore/admin-command.ts';
 import type { DiskFullness } from '../raftstore/message.ts';
 import type { PdCommand } from '../pd/command.ts';
@@ -40,4 +40,5 @@ export type NodeCommand =
   | { readonly type: 'disk-usage'; readonly usage: DiskFullness }
   /** Sends an administrative command to PD. */
   | { readonly type: 'pd'; readonly request: PdCommand }
-  | { readonly type: 'configure'; readonly name: SettingName; readonly value: number | boolean };
+  /** Changes these settings in one step. */
+  | { readonly type: 'configure'; readonly changes: SettingChanges };

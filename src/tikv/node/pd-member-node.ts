@@ -76,8 +76,8 @@ export class PdMemberNode implements Node {
     if (command.type === 'pd') member.command(command.request);
     if (command.type === 'break-rules') this.#broken.rules = command.rules;
     if (command.type !== 'configure') return;
-    Object.assign(this.#options.settings, { [command.name]: command.value });
-    member.configured(command.name);
+    Object.assign(this.#options.settings, command.changes);
+    member.configured(command.changes);
   }
 
   save(): Plain {

@@ -64,8 +64,8 @@ export class PdNode implements Node {
     if (command.type === 'pd') this.#pd.command(command.request);
     if (command.type === 'break-rules') this.#broken.rules = command.rules;
     if (command.type !== 'configure') return;
-    Object.assign(this.#settings, { [command.name]: command.value });
-    this.#pd.configured(command.name);
+    Object.assign(this.#settings, command.changes);
+    this.#pd.configured(command.changes);
   }
 
   save(): Plain {

@@ -7,7 +7,7 @@ import type { Rng } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import { must } from '../../base/assert.ts';
 import { maxExecutionDuration } from '../client/timeouts.ts';
-import { microsOf } from '../config.ts';
+import { microsOf, type SettingChanges } from '../config.ts';
 import {
   Processor,
   PROCESSOR_TIMER,
@@ -274,10 +274,7 @@ export class StoreNode implements Node {
       case 'break-rules':
         return this.#store.breakRules(command.rules);
       case 'configure':
-        Object.assign(this.#options.settings, { [command.name]: command.value });
-        if (command.name.startsWith('resolved-ts.') && this.#progress.stage === 'running')
-          this.#advance.tick();
-        return;
+        return this.#configure(command.changes);
       case 'disk-usage':
         return void (this.#usage.usage = command.usage);
       case 'request':
@@ -291,6 +288,14 @@ export class StoreNode implements Node {
       case 'set-labels':
         return;
     }
+  }
+
+  #configure(changes: SettingChanges): void {
+    const oldTick = this.#tickInterval;
+    Object.assign(this.#options.settings, changes);
+    if (this.#progress.stage !== 'running') return;
+    if (this.#tickInterval !== oldTick) this.#store.onTickChanged();
+    if (Object.keys(changes).some((name) => name.startsWith('resolved-ts.'))) this.#advance.tick();
   }
 
   #onPdResponse(from: NodeId, message: Extract<NodeMessage, { type: 'pd-response' }>): void {
@@ -373,7 +378,7 @@ export class StoreNode implements Node {
   }
 
   #newTxnStorage(saved?: Plain): TxnStorage {
-    const pdRetry = PD_RETRY_TICKS * this.#tickInterval;
+    const pdRetry = () => PD_RETRY_TICKS * this.#tickInterval;
     const nextCall = () => this.#progress.nextCall++;
     const askTimestamp = (id: number) => this.#pdClient.send(id, { type: 'tso', count: 1 });
     const askFirstRegion = (id: number) => this.#pdClient.send(id, { type: 'get-region', key: '' });

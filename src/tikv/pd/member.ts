@@ -3,7 +3,7 @@
 // end, so two members never serve at once. (PD: server/server.go leaderLoop, pkg/member, pkg/election/lease.go)
 
 import type { Rng } from '../../base/rng.ts';
-import { microsOf, type SettingName, type Settings } from '../config.ts';
+import { microsOf, type SettingChanges, type Settings } from '../config.ts';
 import type { DiskImage } from '../disk.ts';
 import { PD_NODE, pdNodes, type Micros, type NodeId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
@@ -164,8 +164,8 @@ export class Member {
     sink.timer(TICK_TIMER, sink.now + tickOf(settings));
   }
 
-  configured(name: SettingName): void {
-    this.#leadership?.driver.configured(name);
+  configured(changes: SettingChanges): void {
+    this.#leadership?.driver.configured(changes);
   }
 
   command(command: PdCommand): void {

@@ -3,7 +3,7 @@
 // go through the group's Raft log (see leadership.ts). (PD: server/grpc_service.go)
 
 import { newRng, type Rng } from '../../base/rng.ts';
-import { microsOf, type SettingName, type Settings } from '../config.ts';
+import { microsOf, type SettingChanges, type Settings } from '../config.ts';
 import { putOp, type DiskImage, type DiskOp } from '../disk.ts';
 import { PD_NODE, type Micros, type NodeId } from '../ids.ts';
 import { LAST_FIXED_ID } from '../raftstore/bootstrap.ts';
@@ -392,9 +392,9 @@ export class PlacementDriver {
     if (this.#bootstrapped) this.#ids.prepare();
   }
 
-  /** Reacts to a changed setting. Most settings need no action, because they are read each time they are used. */
-  configured(name: SettingName): void {
-    if (name === 'replication.max-replicas')
+  /** Reacts to changed settings. Most settings need no action, because they are read each time they are used. */
+  configured(changes: SettingChanges): void {
+    if ('replication.max-replicas' in changes)
       this.#cluster.setMaxReplicas(this.#settings['replication.max-replicas']);
   }
 

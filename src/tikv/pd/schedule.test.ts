@@ -32,7 +32,7 @@ describe('replicas', () => {
     // PD keeps the replica count that the first Region started with.
     expect(pd.storesOf(1)).toEqual([1, 2]);
     pd.settings['replication.max-replicas'] = 3;
-    pd.configured('replication.max-replicas');
+    pd.configured({ 'replication.max-replicas': 3 });
     pd.pass(3000);
     expect(pd.storesOf(1)).toEqual([1, 2, 3]);
     expect(steps('add-rule-peer')).toEqual(['AddLearner', 'PromoteLearner']);

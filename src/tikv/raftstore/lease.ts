@@ -40,6 +40,11 @@ export class Lease {
     this.bound = { type: 'suspect', until: now + length };
   }
 
+  /** Shortens a valid lease. Unlike after `expire`, an idle leader then renews it. */
+  endAt(now: Micros): void {
+    this.bound = { type: 'valid', until: now };
+  }
+
   expire(): void {
     this.bound = null;
   }

@@ -56,6 +56,8 @@ export class PeerReads {
   #ticks: number;
   /** The last time that this replica sent a wake-up message to find its leader. */
   #wakeUpSentAt: Micros | null;
+  /** When the length of a tick last changed, or null if it has not changed since this peer started. */
+  #tickChangedAt: Micros | null;
 
   constructor(peer: ReadingPeer, options: ReadsOptions, state?: Saved) {
     this.#peer = peer;
@@ -65,6 +67,7 @@ export class PeerReads {
     this.#rounds = state?.rounds ?? 0;
     this.#ticks = state?.ticks ?? 0;
     this.#wakeUpSentAt = state?.calledAt ?? null;
+    this.#tickChangedAt = state?.tickChangedAt ?? null;
   }
 
   /** The number of reads that a client is waiting for. Reads that only renew the lease are not counted. */
@@ -287,7 +290,20 @@ export class PeerReads {
   renewLease(sentAt: Micros): void {
     const { isLeader, isSplitting, merge } = this.#peer;
     if (!isLeader || isSplitting || merge.distrustsLease) return;
+    // A follower may have timed out under the old tick since it acknowledged an earlier message.
+    if (this.#tickChangedAt !== null && sentAt < this.#tickChangedAt) return;
     if (this.#lease.renew(sentAt, this.#maxLease())) this.#emitLease();
+  }
+
+  /** Ends the lease now, because followers that tick faster could elect another leader before it would have ended. */
+  onTickChanged(): void {
+    const { now } = this.#options.sink;
+    this.#tickChangedAt = now;
+    const state = this.#lease.inspect(now);
+    if (state === 'suspect') this.suspectLease();
+    if (state !== 'valid') return;
+    this.#lease.endAt(now);
+    this.#emitLease();
   }
 
   /** Stops using the lease, because a leader transfer or a merge may let another store accept writes. */
@@ -343,6 +359,7 @@ export class PeerReads {
       lease: this.#lease.bound,
       ticks: this.#ticks,
       calledAt: this.#wakeUpSentAt,
+      tickChangedAt: this.#tickChangedAt,
     };
   }
 }

@@ -84,7 +84,6 @@ type Saved = ReturnType<Store['save']>;
 
 export class Store {
   readonly #options: StoreOptions;
-  readonly #tick: Micros;
   readonly #peers = new Map<RegionId, PeerFsm>();
   /** The results of reads and writes that have not been delivered yet. */
   readonly #results = newList<PeerResult>();
@@ -106,7 +105,6 @@ export class Store {
 
   constructor(options: StoreOptions, state?: Saved) {
     this.#options = options;
-    this.#tick = microsOf(options.settings['raftstore.raft-base-tick-interval']);
     this.#tombstones = new Tombstones(options.engines, state?.tombstones);
     const shared = { peers: this.#peers, tombstones: this.#tombstones, touched: this.#touched };
     this.merges = new StoreMerges(options, shared, state?.merges);
@@ -140,6 +138,10 @@ export class Store {
    */
   get pendingCommandsMax(): number {
     return this.#options.settings['storage.scheduler-pending-commands'];
+  }
+
+  get #tick(): Micros {
+    return microsOf(this.#options.settings['raftstore.raft-base-tick-interval']);
   }
 
   /** The data of all Regions on this store. */
@@ -217,6 +219,14 @@ export class Store {
     sink.timer(TICK_TIMER, sink.now + firstTickIn);
     for (const timer of [LOG_GC_TIMER, LEASE_TIMER, STALE_TIMER, SPLIT_TIMER] as const)
       this.#setTimer(timer);
+  }
+
+  /** Starts ticking at the new rate. Every peer keeps the ticks that it has counted, but gives up its lease. */
+  onTickChanged(): void {
+    const { sink } = this.#options;
+    for (const peer of this.#peers.values()) peer.reads.onTickChanged();
+    sink.timer(TICK_TIMER, sink.now + this.#tick);
+    this.#setTimer(LEASE_TIMER);
   }
 
   #setTimer(name: keyof typeof INTERVALS): void {

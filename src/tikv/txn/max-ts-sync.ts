@@ -21,7 +21,7 @@ interface MaxTsSyncOptions {
   readonly sink: Sink<never, never>;
   readonly askTimestamp: (call: number) => void;
   readonly nextCall: () => number;
-  readonly pdRetry: Micros;
+  readonly pdRetry: () => Micros;
   readonly concurrency: ConcurrencyManager;
 }
 
@@ -61,7 +61,7 @@ export class MaxTsSync {
     const open = [...this.#leaderships.values()].filter(({ call }) => call !== 0);
     const { sink, askTimestamp, pdRetry } = this.#options;
     for (const { call } of open) askTimestamp(call);
-    sink.timer(TIMER, open.length === 0 ? null : sink.now + pdRetry);
+    sink.timer(TIMER, open.length === 0 ? null : sink.now + pdRetry());
   }
 
   /** Handles the retry timer. Returns false for any other timer. */

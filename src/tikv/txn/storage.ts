@@ -103,7 +103,7 @@ export interface TxnStorageOptions {
   /** The rules that are currently switched off or replaced. */
   readonly broken: { readonly rules: readonly string[] };
   /** How long to wait for PD's answer before asking again. */
-  readonly pdRetry: Micros;
+  readonly pdRetry: () => Micros;
 }
 
 /** The client call that a command belongs to. */

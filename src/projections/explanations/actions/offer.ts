@@ -7,6 +7,7 @@ import type { Mode, StepMark } from '../../../sim/mark.ts';
 import type { ClientRequest, TxnMode } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
+import type { Tuning } from '../../../tikv/tuning.ts';
 import type { World } from '../../state/world.ts';
 import type { Transfer } from '../../topics/bank/accounts.ts';
 import type { RequestsChoice } from '../../topics/requests/requests.ts';
@@ -66,6 +67,7 @@ export type TryRequest =
   | StepRequest
   | RequestsChange
   | { readonly type: 'zone'; readonly node: NodeId; readonly zone: string }
+  | ({ readonly type: 'tune' } & Tuning)
   | { readonly type: 'write'; readonly restartsStores?: boolean }
   | { readonly type: 'split'; readonly key?: Bytes; readonly region?: RegionId }
   | { readonly type: 'move'; readonly payment?: Transfer; readonly client?: NodeId };

@@ -3,9 +3,7 @@
 
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { t } from '../../../language/translate.ts';
-import { STORE_NUMBER_MAX, STORES_AT_ONCE } from '../../../sim/cluster-config.ts';
 import type { Command } from '../../../sim/command.ts';
-import { nextStore } from '../../../sim/commands/nodes.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import {
@@ -34,9 +32,10 @@ import {
 import { requestOffer } from './request-offer.ts';
 import { requestsOffer } from './requests-offer.ts';
 import { divideOffer, scatterOffer, splitOffer } from './split-offer.ts';
-import { zoneNames, zoneOf } from '../../topics/cluster/zone.ts';
 import { abandonOffer, cutOffer, readerOffer, snapshotOffer, tieOffer } from './staged-offers.ts';
 import { stepOffer } from './step-offer.ts';
+import { storeOffer } from './store-offer.ts';
+import { tuneOffer } from './tune-offer.ts';
 import { zoneOffer } from './zone-offer.ts';
 import { pdLeader } from '../../topics/cluster/pd-group.ts';
 import { needsTimestampWords } from '../../topics/pd/pd-group-words.ts';
@@ -73,6 +72,8 @@ export function offerOf(world: World, tryRequest: TryRequest): ActionOffer {
       return loadOffer(world);
     case 'requests':
       return requestsOffer(world, tryRequest);
+    case 'tune':
+      return tuneOffer(world, tryRequest);
     case 'tie':
       return tieOffer(world);
     case 'cut':
@@ -169,33 +170,6 @@ function restartOffer(world: World): ActionOffer {
 
 /** The number of stores that `grow` adds. */
 export const STORES_PER_GROWTH = 3;
-
-function storeOffer(world: World, count: number): ActionOffer {
-  const stores = storesOf(world);
-  const existing = stores.filter((store) => world.nodes[store]?.status !== 'destroyed');
-  if (existing.length + count > STORES_AT_ONCE)
-    return unavailable(
-      t('A cluster has at most {count} stores. To make room, retire one and then destroy it.', {
-        count: STORES_AT_ONCE,
-      }),
-    );
-  if (stores.some((store) => (world.nodes[store]?.number ?? 0) + count > STORE_NUMBER_MAX))
-    return unavailable(
-      t('Store numbers end at {last}, and none is used twice.', { last: STORE_NUMBER_MAX }),
-    );
-  const added: NodeId[] = [];
-  while (added.length < count) added.push(nextStore([...stores, ...added]));
-  const working = Object.values(world.pd.stores).filter(({ state }) => state === 'Up');
-  const sizeOf = (zone: string): number =>
-    working.filter((store) => zoneOf(world, store.node) === zone).length;
-  const zones = world.geography.distances.length > 0 ? zoneNames(world) : [];
-  const bySize = zones.toSorted((a, b) => sizeOf(a) - sizeOf(b));
-  const joins = added.map((node, place): Command => {
-    const value = bySize[place % bySize.length];
-    return { type: 'join', node, labels: value === undefined ? [] : [{ key: 'zone', value }] };
-  });
-  return simplePlan(t('Starts {store} with an empty disk.', { store: nodeNames(added) }), joins);
-}
 
 /** Plans the one-click action that restores every slow disk and every slow or unreliable link. */
 function repairOffer(world: World): ActionOffer {

@@ -13,6 +13,8 @@ import { faultOf } from '../../../sim/commands/all.ts';
 import { linksAmong } from '../../../sim/commands/fault.ts';
 import { hasCuts } from '../cluster/reach.ts';
 import { byType, type ByType } from '../../../base/by-type.ts';
+import { settingsInUse } from '../../state/pd.ts';
+import { undoTuning } from '../tune/undo-tuning.ts';
 
 /** The commands that undo a command, in order, or the reason why it is irreversible. Null if Undo ignores it. */
 type Undo = readonly Command[] | Irreversible | null;
@@ -91,7 +93,8 @@ const INVERSES: ByType<Command, Undo, [world: World]> = {
 
   mutate: ({ type, rule, on }) => [{ type, rule, on: !on }],
   'write-rule': ({ type, rule }, world) => [{ type, rule, text: world.written[rule] ?? null }],
-  'config-set': ({ type, name }, world) => [{ type, name, value: world.settings[name] }],
+  'config-set': ({ type, name }, world) => [{ type, name, value: settingsInUse(world)[name] }],
+  tune: undoTuning,
   reseed: noUndo,
   upgrade: noUndo,
 };

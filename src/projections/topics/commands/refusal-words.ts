@@ -9,6 +9,7 @@ import { series } from '../../state/format.ts';
 import { mistakeWords } from '../wording/expression-mistake-words.ts';
 import { asSentence, withoutPeriod } from '../wording/line.ts';
 import { advice } from '../wording/advice.ts';
+import { badTuningWords } from '../tune/tune-words.ts';
 
 /** A sentence that says what is wrong, and optional advice for a user who typed the command. */
 type Words = readonly [problem: string, advice?: string | null];
@@ -230,6 +231,7 @@ const WORDS: Table = {
     t('The cluster already runs edition {edition}.', { edition }),
   ],
   'bad-expression': ({ mistake }) => [mistakeWords(mistake)],
+  'bad-tuning': ({ tuning, range }) => badTuningWords(tuning, range),
   'bad-setting': ({ problem }) => [problem],
 };
 

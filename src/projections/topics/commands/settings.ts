@@ -8,6 +8,15 @@ import { secretRuleWords } from '../wording/perspective.ts';
 import { LINE_ONLY, type LineFacts, type WordsTable } from './words-table.ts';
 import { SETTINGS, type SettingName } from '../../../tikv/config.ts';
 import { commas, duration } from '../../state/format.ts';
+import { tuningWords } from '../tune/tune-words.ts';
+import { tuneValueWords, type TuneControl } from '../tune/tuning.ts';
+
+const TUNE_MARKS: Readonly<Record<TuneControl, (value: string) => string>> = {
+  replicas: (value) => t('replicas: {value}', { value }),
+  delay: (value) => t('delay: {value}', { value }),
+  timeout: (value) => t('timeout: {value}', { value }),
+  'region-size': (value) => t('size: {value}', { value }),
+};
 
 export const settingCommands: WordsTable<SettingsCommand['type']> = {
   mutate: {
@@ -66,6 +75,22 @@ export const settingCommands: WordsTable<SettingsCommand['type']> = {
       t('{actor} set {name} to {value}', { actor, name, value: settingValue(name, value) }),
     button: () => t('Change a setting'),
     whatIf: null,
+  },
+  tune: {
+    line: (tuning, { actor }) =>
+      rich('<strong>{actor} set {name} to {value}</strong>', { actor, ...tuningWords(tuning) }),
+    mark: ({ control, value }) => TUNE_MARKS[control](tuneValueWords(control, value)),
+    icon: null,
+    clause: 'bold',
+    button: (tuning) => t('Set {name} to {value}', tuningWords(tuning)),
+    whatIf: (tuning, { isYou }) => {
+      const words = tuningWords(tuning);
+      return {
+        noun: t('the change to {name}', { name: words.name }),
+        does: t('{isYou, select, true {set} other {sets}} {name} to {value}', { isYou, ...words }),
+        done: t('set {name} to {value}', words),
+      };
+    },
   },
   reseed: {
     line: ({ seed }, { actor }) =>
