@@ -39,7 +39,9 @@ export async function activeFaultCommands({
   // The same goes for a tuned delay, which is not a fault of each link.
   healthy.settings = sim.settings;
   const tunings = TUNE_CONTROLS.filter(isTiming)
-    .map((control) => ({ type: 'tune', control, value: tunedValue(sim.settings, control) }) as const)
+    .map(
+      (control) => ({ type: 'tune', control, value: tunedValue(sim.settings, control) }) as const,
+    )
     .filter(({ control, value }) => value !== tunedValue(sim.firstSettings, control));
   const nodes = [...sim.nodes.values()];
   const pairs = nodes.flatMap(({ id: from }) => nodes.map(({ id: to }) => ({ from, to })));

@@ -8,7 +8,15 @@ import { interned } from '../base/memoize.ts';
 import { settingsFrom, type Settings } from '../tikv/config.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { lackedBy } from '../tikv/node/all-rules.ts';
-import { isPdNode, nodeRank, PD_NODE, pdNodes, storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
+import {
+  isPdNode,
+  nodeRank,
+  PD_NODE,
+  pdNodes,
+  storeNode,
+  type Micros,
+  type NodeId,
+} from '../tikv/ids.ts';
 import { writtenEntry } from '../tikv/rules/written-rules.ts';
 import { newClock, type NodeClock } from './clock.ts';
 import { STORES_AT_START, type ClusterConfig } from './cluster-config.ts';

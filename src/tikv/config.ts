@@ -216,8 +216,11 @@ function relationProblem(s: Settings): string | null {
 
 function firstElectionProblem(s: Settings): string | null {
   const slowest = s['network.latency'] + s['network.jitter'];
-  const timeout = s['raftstore.raft-election-timeout-ticks'] * s['raftstore.raft-base-tick-interval'];
-  return 3 * slowest >= timeout ? 'network.latency is too large for the election timeout: elections would never end. Raise raftstore.raft-election-timeout-ticks or lower network.latency.' : null;
+  const timeout =
+    s['raftstore.raft-election-timeout-ticks'] * s['raftstore.raft-base-tick-interval'];
+  return 3 * slowest >= timeout
+    ? 'network.latency is too large for the election timeout: elections would never end. Raise raftstore.raft-election-timeout-ticks or lower network.latency.'
+    : null;
 }
 
 /** The exclusive upper bound on a store's random election timeout, in ticks. */

@@ -32,7 +32,14 @@ import {
 import { majoritiesOf, membersFrom, membersOf, votersIn } from '../state/membership.ts';
 import { isMergedAway } from './fold-merge.ts';
 import { own, ownNode, ownReplica, type Writable } from '../state/copy-on-write.ts';
-import type { Campaign, ElectionTimer, LogWindow, Replica, Role, VoteAnswer } from '../state/raft.ts';
+import type {
+  Campaign,
+  ElectionTimer,
+  LogWindow,
+  Replica,
+  Role,
+  VoteAnswer,
+} from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { foldEntries, withWrites } from './fold-entries.ts';
 

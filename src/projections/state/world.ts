@@ -24,7 +24,12 @@ import type { SampleKeys } from './samples.ts';
 import type { SnapshotRows, AppliedData } from './stored.ts';
 import type { Timeline, UndoStep } from './timeline.ts';
 import { newTraffic, type Traffic } from './traffic.ts';
-import { defaultTimingOf, linkTiming, type Geography, type LinkTiming } from '../../sim/geography.ts';
+import {
+  defaultTimingOf,
+  linkTiming,
+  type Geography,
+  type LinkTiming,
+} from '../../sim/geography.ts';
 import type { LoadVerdict } from './bottleneck.ts';
 
 export interface World {

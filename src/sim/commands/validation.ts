@@ -43,7 +43,10 @@ export function actorProblem(
 }
 
 /** Returns why PD cannot perform the task, or null if it has a running leader. */
-export function pdProblem(world: Pick<ValidationContext, 'statuses' | 'pdLeader'>, task: NodeTask): CommandRefusal | null {
+export function pdProblem(
+  world: Pick<ValidationContext, 'statuses' | 'pdLeader'>,
+  task: NodeTask,
+): CommandRefusal | null {
   if (world.pdLeader === null) return { kind: 'no-pd-leader', task };
   return actorProblem(world.pdLeader, world, 'pd', task);
 }

@@ -18,6 +18,7 @@ import { lockCheckIn, ReadIndexQueue, roundOf, type PendingRead } from './read-q
 import { leaseValid, readOwnTerm } from './read-rules.ts';
 import type { Region } from './region.ts';
 import { epochCurrent } from './rules.ts';
+import { isSentSince, testLeader, type TickChange } from './tick-change.ts';
 
 /** Selects how a read is confirmed. The mode `lease` falls back to a read index if the lease is not valid. */
 export type ReadMode = 'lease' | 'read-index' | 'replica';
@@ -56,8 +57,8 @@ export class PeerReads {
   #ticks: number;
   /** The last time that this replica sent a wake-up message to find its leader. */
   #wakeUpSentAt: Micros | null;
-  /** When the length of a tick last changed, or null if it has not changed since this peer started. */
-  #tickChangedAt: Micros | null;
+  /** The latest change to the length of a tick, or null if there has been none since this peer started. */
+  #tickChange: TickChange | null;
 
   constructor(peer: ReadingPeer, options: ReadsOptions, state?: Saved) {
     this.#peer = peer;
@@ -67,7 +68,7 @@ export class PeerReads {
     this.#rounds = state?.rounds ?? 0;
     this.#ticks = state?.ticks ?? 0;
     this.#wakeUpSentAt = state?.calledAt ?? null;
-    this.#tickChangedAt = state?.tickChangedAt ?? null;
+    this.#tickChange = state?.tickChange ?? null;
   }
 
   /** The number of reads that a client is waiting for. Reads that only renew the lease are not counted. */
@@ -185,6 +186,8 @@ export class PeerReads {
     if (states.length === 0) return;
     const startedAt = this.#queue.confirm(states);
     if (startedAt === null || !this.#peer.isLeader) return;
+    if (this.#tickChange?.test === 'asked' && isSentSince(this.#tickChange, startedAt))
+      this.#tickChange = { ...this.#tickChange, test: 'over' };
     // A read cannot renew a suspect lease, because another store may be about to take over.
     if (this.#lease.inspect(this.#options.sink.now) !== 'suspect') this.renewLease(startedAt);
   }
@@ -290,20 +293,29 @@ export class PeerReads {
   renewLease(sentAt: Micros): void {
     const { isLeader, isSplitting, merge } = this.#peer;
     if (!isLeader || isSplitting || merge.distrustsLease) return;
-    // A follower may have timed out under the old tick since it acknowledged an earlier message.
-    if (this.#tickChangedAt !== null && sentAt < this.#tickChangedAt) return;
+    if (!isSentSince(this.#tickChange, sentAt)) return;
     if (this.#lease.renew(sentAt, this.#maxLease())) this.#emitLease();
   }
 
   /** Ends the lease now, because followers that tick faster could elect another leader before it would have ended. */
   onTickChanged(): void {
     const { now } = this.#options.sink;
-    this.#tickChangedAt = now;
+    this.#tickChange = { at: now, test: 'due' };
     const state = this.#lease.inspect(now);
     if (state === 'suspect') this.suspectLease();
     if (state !== 'valid') return;
     this.#lease.endAt(now);
     this.#emitLease();
+  }
+
+  /** Makes a leader confirm its majority after the tick has changed. A newly elected leader already has to. */
+  beforeTick(): void {
+    const change = this.#tickChange;
+    if (change === null || change.test === 'over') return;
+    this.#tickChange =
+      this.#peer.isLeader && this.#knowsCommitted()
+        ? testLeader(change, this.#peer.raw.raft, () => this.#begin(0, 'read-index', 0))
+        : { ...change, test: 'over' };
   }
 
   /** Stops using the lease, because a leader transfer or a merge may let another store accept writes. */
@@ -359,7 +371,7 @@ export class PeerReads {
       lease: this.#lease.bound,
       ticks: this.#ticks,
       calledAt: this.#wakeUpSentAt,
-      tickChangedAt: this.#tickChangedAt,
+      tickChange: this.#tickChange,
     };
   }
 }

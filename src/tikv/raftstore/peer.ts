@@ -303,6 +303,7 @@ export class PeerFsm extends PeerState {
     if (this.installing) return;
     const { snapshot } = this.raw.raft.log.unstable;
     if (snapshot !== null) return this.#mayInstall(snapshot) ? this.handleReady() : undefined;
+    this.reads.beforeTick();
     this.raw.tick();
     if (this.isLeader) this.#tickAsLeader();
     else this.stale.noteSilence(this.options.sink.now);

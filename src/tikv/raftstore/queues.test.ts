@@ -83,7 +83,7 @@ test('a rejected read that only served to renew a lease produces no result', () 
   const reads = [0, 7].map((tag) => ({ ...read, tag, readIndex: 100 }));
   const peer = { isLeader: false, applied: 10, isSplitting: false } as ReadingPeer;
   const options = { results, settings: settingsFrom({}), broken: { rules: [] } };
-  const saved = { reads, rounds: 2, lease: null, ticks: 0, calledAt: null, tickChangedAt: null };
+  const saved = { reads, rounds: 2, lease: null, ticks: 0, calledAt: null, tickChange: null };
   new PeerReads(peer, options as unknown as ReadsOptions, saved).serve();
   expect(results.map(({ tag }) => tag)).toEqual([7]);
 });

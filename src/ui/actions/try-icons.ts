@@ -18,7 +18,7 @@ export const TRY_ICONS: Readonly<Record<TryRequest['type'], IconName>> = {
   request: 'send',
   step: 'step',
   zone: 'flag',
-  tune: 'settings',
+  tune: 'clock',
   load: 'send',
   prepare: 'check',
   tie: 'kill',

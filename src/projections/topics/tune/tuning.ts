@@ -14,7 +14,7 @@ export { TUNE_CONTROLS, type TuneControl } from '../../../tikv/tuning.ts';
 export const TUNE_VALUES: Readonly<Record<TuneControl, readonly number[]>> = {
   replicas: [1, 3, 5, 7],
   delay: [5000, 30_000, 100_000, 200_000],
-  timeout: [30_000, 300_000, 1_000_000, 3_000_000],
+  timeout: [40_000, 300_000, 1_000_000, 3_000_000],
   'region-size': [6, 12, 24, 48],
 };
 
