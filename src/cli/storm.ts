@@ -36,6 +36,7 @@ export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--s
                  each (those in turn), ${BANK_PROFILES.join(', ')}, generic, splits
                  held: a bank whose commits stop at each step, with some transactions at read committed
                  readers: transactions stay open through long outages, while garbage is collected
+                 tuning: Requests run, while the replicas, delay, election timeout and Region size change among the faults
                  traffic: a mixed storm on busy stores, which must recover when the load ends
                  lost-majority: a majority dies at the worst moment, and one recovery must do as its forecast says
                  stale-reads: a mix with resolved-ts on, whose stale reads must be right, and succeed if a replica can answer
@@ -52,6 +53,7 @@ const KINDS = [
   'generic',
   'splits',
   'readers',
+  'tuning',
   'lost-majority',
   'stale-reads',
   'traffic',

@@ -49,7 +49,7 @@ export function withoutTypedText(
     typeof value === 'string' && !FIXED_FIELDS.has(field) ? anonymize(value) : value;
   const commands = given.map((timed, i) =>
     // Script commands and setting changes cannot contain text that the student made up.
-    i < commandsOfScript(scene) || timed.command.type === 'config-set'
+    i < commandsOfScript(scene) || ['config-set', 'tune'].includes(timed.command.type)
       ? timed
       : { ...timed, command: JSON.parse(JSON.stringify(timed.command), replace) as Command },
   );

@@ -69,6 +69,7 @@ function tryRequestsFor(command: Command): TryRequest[] {
     return command.request.keys.map((key) => ({ type: 'split', key }));
   const moved = (node: NodeId, [first]: readonly StoreLabel[]): TryRequest[] =>
     first === undefined ? [] : [{ type: 'zone', node, zone: first.value }];
+  if (command.type === 'tune') return [command];
   if (command.type === 'label') return moved(command.node, command.labels);
   if (command.type === 'pd' && command.request.type === 'label-store')
     return moved(storeNode(command.request.store), command.request.labels);

@@ -18,6 +18,7 @@ import { BankStorm } from './bank-storm.ts';
 import { evennessProblems, ownersProblems, regionWeights } from './balance-invariants.ts';
 import { NO_SPLITS, QUIET_PD } from '../run/quiet-pd.ts';
 import { readerStorm } from './reader-storm.ts';
+import { tuningStorm } from './tuning-storm.ts';
 import { profileConfigOf, isBank, type StormProfile } from './profiles.ts';
 import {
   playStorm,
@@ -50,6 +51,7 @@ export function stormKindOf(plan: StormPlan): StormKind {
   if (profile === 'splits') return splits(plan);
   if (profile === 'generic') return generic(plan);
   if (profile === 'readers') return readerStorm(plan.seed, plan.seconds, plan.broken);
+  if (profile === 'tuning') return tuningStorm(plan.seed, plan.seconds, clusterOf(plan, {}));
   if (!isBank(profile)) return profileStorm(plan, profile);
   const { settings = {} } = profileConfigOf(profile);
   return new BankStorm({ ...plan, profile }, clusterOf(plan, settings));

@@ -158,6 +158,12 @@ const PROFILE_CONFIGS = {
       timer: 1,
     },
   },
+  // `tuning-storm.ts` adds Requests, and changes to Tune's controls.
+  tuning: {
+    faults: 12,
+    kinds: { power: 6, pause: 3, cut: 5, link: 2, heal: 8, disk: 1, message: 2, drift: 1 },
+    settings: SPARE_STORES,
+  },
   // `bank-storm.ts` adds further faults in the middle of transactions.
   bank: {
     faults: 4,
@@ -217,7 +223,7 @@ export const isBank = (profile: StormProfile): boolean =>
 
 /** The profiles that use the default workload and must cause no violation on a correct engine. */
 export const PROFILES = (Object.keys(PROFILE_CONFIGS) as StormProfile[]).filter(
-  (profile) => !['liars', 'splits', ...BANK_PROFILES].includes(profile),
+  (profile) => !['liars', 'splits', 'tuning', ...BANK_PROFILES].includes(profile),
 );
 
 /** The cluster sizes that consecutive seeds cycle through. */

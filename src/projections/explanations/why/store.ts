@@ -38,7 +38,6 @@ import { gapEffect } from './waits/delay-words.ts';
 import { diskWaits, regionWaits } from './causes/disk-waits.ts';
 import {
   electionCause,
-  electionTimeout,
   lastCampaign,
   lastElection,
   whyLeader,
@@ -68,6 +67,7 @@ import { whyStarting } from './causes/starting.ts';
 import { ruleStatus } from '../../topics/rules/decisions.ts';
 import { electionDecision } from './causes/election-decision.ts';
 import { voteDecision } from './causes/rule-decisions.ts';
+import { electionTimeoutAt } from '../../topics/cluster/past-settings.ts';
 
 export function whyStore(query: Query, member: ReplicaRef): Explanation {
   const down = whyDown(query, member.store);
@@ -280,7 +280,7 @@ function followerTopic(query: Query, replica: Replica): WhyTopic {
   // that is slow or loses only some messages.
   const isCutOff =
     world.links[linkKey(leader.store, replica.store)]?.cut === true ||
-    (silence.length > 0 && (replica.heardAt ?? 0) < now.to - electionTimeout(query) / 2);
+    (silence.length > 0 && (replica.heardAt ?? 0) < now.to - electionTimeoutAt(query, now.to) / 2);
   const question = t(
     'Why is {store} {role, select, empty {waiting for its data} learner {a learner} other {a follower}}?',
     { store, role },

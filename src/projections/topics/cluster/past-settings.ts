@@ -2,11 +2,13 @@
 
 import type { Command } from '../../../sim/command.ts';
 import {
+  microsOf,
   settingsFrom,
   type SettingChanges,
   type SettingName,
   type Settings,
 } from '../../../tikv/config.ts';
+import type { Micros } from '../../../tikv/ids.ts';
 import { tunedSettings } from '../../../tikv/tuning.ts';
 import { tuneBasis } from '../../state/world.ts';
 import { lastCommand, type Query, type Limit, type RecordOf } from '../journal/search.ts';
@@ -35,3 +37,8 @@ export function settingAt<Name extends SettingName>(
   const changes = command && changesBy(query, command);
   return settingsFrom(changes ?? world.cluster.settings)[name];
 }
+
+/** Returns the minimum election timeout at that point. Each store picks a random timeout between this and the maximum. */
+export const electionTimeoutAt = (query: Query, at: Limit): Micros =>
+  microsOf(settingAt(query, 'raftstore.raft-base-tick-interval', at)) *
+  query.world.settings['raftstore.raft-election-timeout-ticks'];

@@ -163,7 +163,7 @@ export function withLongTimeout(query: Query, reason: SummaryReason, at: number)
   if (name === null) return reason;
   return reason.root.kind === 'chance' || reason.root.kind === 'none'
     ? { ...reason, root: settingRoot(query, name, at) }
-    : { ...reason, because: timeoutClause(query) };
+    : { ...reason, because: timeoutClause(query, at) };
 }
 
 /** Returns a clause that says what the root cause led to: the first one on `path`, from the question downward. */

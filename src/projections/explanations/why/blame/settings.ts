@@ -36,36 +36,36 @@ export function settingRoot(query: Query, name: SettingName, at: Micros): RootCa
   return { kind: 'setting', clause: t('The setting {name} is {value}', { name, value }) };
 }
 
-const TIMEOUT_SETTINGS = [
-  'raftstore.raft-election-timeout-ticks',
-  'raftstore.raft-base-tick-interval',
-] as const;
+const TICK = 'raftstore.raft-base-tick-interval';
+const TIMEOUT_SETTINGS = ['raftstore.raft-election-timeout-ticks', TICK] as const;
 
 const LONGEST_TIMEOUT = 'raftstore.raft-max-election-timeout-ticks';
 
-/** Returns the shortest and longest election timeout, in milliseconds. Neither changes while a cluster runs. */
+/** Returns the shortest and longest election timeout, in milliseconds. */
 function timeoutsOf(settings: Settings): { readonly shortest: number; readonly longest: number } {
   const [ticks = 0, tick = 0] = TIMEOUT_SETTINGS.map((name) => settings[name]);
   return { shortest: ticks * tick, longest: maxElectionTicks(settings) * tick };
 }
+
+const timeoutsAt = (query: Query, at: Micros): ReturnType<typeof timeoutsOf> =>
+  timeoutsOf({ ...query.world.settings, [TICK]: settingAt(query, TICK, at) });
 
 /**
  * Returns the setting that makes the election timeout unusually long, if any. It compares durations, because a high
  * tick count is harmless if the ticks are short.
  */
 export function longTimeout(query: Query, at: Micros): SettingName | null {
-  const { settings } = query.world;
-  const actual = timeoutsOf(settings);
+  const actual = timeoutsAt(query, at);
   const usual = timeoutsOf(settingsFrom({}));
   if (actual.shortest >= 2 * usual.shortest)
     return TIMEOUT_SETTINGS.find((name) => isRaised(query, name, at)) ?? null;
   return actual.longest >= 2 * usual.longest ? LONGEST_TIMEOUT : null;
 }
 
-export function timeoutClause({ world: { settings } }: Query): string {
-  const { shortest, longest } = timeoutsOf(settings);
+export function timeoutClause(query: Query, at: Micros): string {
+  const { shortest, longest } = timeoutsAt(query, at);
   const time = duration(shortest * 1000);
-  return settings[LONGEST_TIMEOUT] === 0
+  return query.world.settings[LONGEST_TIMEOUT] === 0
     ? t('the election timeout is set to {time}', { time })
     : t('the election timeout is set to between {time} and {longest}', {
         time,

@@ -2,7 +2,6 @@
 
 import { t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
-import { microsOf } from '../../../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { hasManyRegions } from '../../../topics/cluster/selectors.ts';
 import { storeOfPeer } from '../../../topics/cluster/region.ts';
@@ -44,6 +43,7 @@ import { whyMerged, whyOrdered, whySlow } from './scheduling.ts';
 import { lastRole, regionAt, stateAt, stateAtRecord } from '../../../topics/raft/past-state.ts';
 import { ledClaim, wasClaim, type WhyClaim } from '../answer/claims.ts';
 import { impliedDecision, ruleStatus } from '../../../topics/rules/decisions.ts';
+import { electionTimeoutAt } from '../../../topics/cluster/past-settings.ts';
 
 export type ElectionWin = RecordOf<'raft/became-leader'>;
 type Campaign = RecordOf<'raft/became-candidate' | 'raft/became-pre-candidate'>;
@@ -52,17 +52,12 @@ type StepDown = RecordOf<'raft/became-follower'>;
 export const lastElection = (query: Query, region: RegionId, limit: Limit): ElectionWin | null =>
   last(query, 'raft/became-leader', limit, having({ region }));
 
-/** Returns the minimum election timeout. Each store picks a random timeout between this and the maximum. */
-export const electionTimeout = ({ world: { settings } }: Query): Micros =>
-  microsOf(settings['raftstore.raft-base-tick-interval']) *
-  settings['raftstore.raft-election-timeout-ticks'];
-
 /**
  * Adds a reference period, `whole`, of at least one election timeout. Delays are measured against that period, because
  * any delay would look significant next to a very short span.
  */
 export function withReferencePeriod(query: Query, { from, to }: Interval) {
-  return { from, to, whole: { from: Math.min(from, to - electionTimeout(query)), to } };
+  return { from, to, whole: { from: Math.min(from, to - electionTimeoutAt(query, to)), to } };
 }
 
 export function electionCause(query: Query, won: ElectionWin): Cause {
@@ -510,7 +505,7 @@ function whyFollower(
   // Apart from a merge or a recovery, only a failed quorum check makes a leader step down within its term.
   const isMerging = during(query, 'raftstore/merge-catching-up', instant, isOf(member)).length > 0;
   if (isMerging || forceOrder(query, member, record.at) !== null) return null;
-  const span = { from: record.at - electionTimeout(query), to: record.at };
+  const span = { from: record.at - electionTimeoutAt(query, record), to: record.at };
   return [
     t('no majority had answered it for an election timeout'),
     () => [...outages(query, member.store, span), ...noMajority(query, member, span, 'answers')],

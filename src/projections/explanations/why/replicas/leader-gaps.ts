@@ -16,7 +16,6 @@ import {
 import { hasFullHistory, effectCause, type Cause } from '../answer/cause.ts';
 import {
   electionCause,
-  electionTimeout,
   lastElection,
   leaderLost,
   whyLeader,
@@ -30,6 +29,7 @@ import { outages } from '../causes/obstacles.ts';
 import { whyRecovering } from '../causes/recovery.ts';
 import { commandOfCause, disturbances, nodesNamed } from '../blame/suspects.ts';
 import { treeOf } from '../answer/chain.ts';
+import { electionTimeoutAt } from '../../../topics/cluster/past-settings.ts';
 
 export interface LeaderGap extends Interval {
   readonly region: RegionId;
@@ -128,7 +128,7 @@ function disablingFaults(
   causes: readonly Cause[],
 ): Cause[] {
   const member = { store: won.id.node, region: won.event.region };
-  const before = { from: Math.max(won.at, end - electionTimeout(query)), to: end - 1 };
+  const before = { from: Math.max(won.at, end - electionTimeoutAt(query, end)), to: end - 1 };
   const activeFaults = [
     ...outages(query, member.store, { ...before, from: before.to }),
     ...noMajority(query, member, before, 'answers'),

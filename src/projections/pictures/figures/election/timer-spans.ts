@@ -3,7 +3,10 @@
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { microsOf } from '../../../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
+import { tunedValue } from '../../../../tikv/tuning.ts';
 import { ROLE_AFTER, type Role } from '../../../state/raft.ts';
+import { tuneBasis } from '../../../state/world.ts';
+import { tunedBy } from '../../../topics/tune/tuning.ts';
 import type { FigureRun } from '../kit/run.ts';
 
 interface Interval {
@@ -31,6 +34,10 @@ export type TimerSpan =
 /** Everything that a replica reported about its timer at one instant. One message often resets the timer twice. */
 interface Moment {
   readonly at: Micros;
+  /** The length of a tick until this moment. */
+  readonly tick: Micros;
+  /** The length of a tick from now on, if Tune changed it. */
+  newTick?: Micros;
   timer?: { readonly length: Micros; readonly deadline: Micros; readonly isReset: boolean };
   role?: Role;
   term?: number;
@@ -53,14 +60,25 @@ const STOPS: Partial<Record<JournalRecord['event']['type'], Moment['stops']>> = 
   'raftstore/peer-destroyed': 'gone',
 };
 
-function momentsOf({ world, records }: FigureRun, region: RegionId, tick: Micros) {
+function tunedTimeoutOf(event: JournalRecord['event']): Micros | null {
+  const tuning = event.type === 'command/given' ? tunedBy(event.command) : null;
+  return tuning?.control === 'timeout' ? tuning.value : null;
+}
+
+function momentsOf({ world, records }: FigureRun, region: RegionId) {
+  const { first } = tuneBasis(world);
+  const tickOf = (timeout: Micros): Micros =>
+    timeout / first['raftstore.raft-election-timeout-ticks'];
+  // The records may begin after the timeout was tuned.
+  const isTunedHere = records.some(({ event }) => tunedTimeoutOf(event) !== null);
+  let tick = tickOf(tunedValue(isTunedHere ? first : world.settings, 'timeout'));
   const all = new Map<NodeId, Moment[]>();
   const firstTicks = new Map<NodeId, Micros>();
   const momentAt = (store: NodeId, at: Micros): Moment => {
     const moments = all.get(store) ?? [];
     const last = moments.at(-1);
     if (last?.at === at && last.stops === undefined) return last;
-    const moment = { at };
+    const moment = { at, tick };
     all.set(store, moments);
     moments.push(moment);
     return moment;
@@ -71,10 +89,18 @@ function momentsOf({ world, records }: FigureRun, region: RegionId, tick: Micros
       case 'raftstore/store-started':
         firstTicks.set(id.node, at + event.firstTickIn);
         break;
-      case 'command/given':
-        if (event.command.type !== 'set-timer' || event.command.region !== region) break;
-        for (const [store] of event.command.timers) momentAt(store, at).isSteered = true;
+      case 'command/given': {
+        const { command } = event;
+        if (command.type === 'set-timer' && command.region === region)
+          for (const [store] of command.timers) momentAt(store, at).isSteered = true;
+        const timeout = tunedTimeoutOf(event);
+        const newTick = timeout === null ? tick : tickOf(timeout);
+        if (newTick === tick) break;
+        for (const store of firstTicks.keys()) firstTicks.set(store, at);
+        for (const store of all.keys()) momentAt(store, at).newTick = newTick;
+        tick = newTick;
         break;
+      }
       case 'raft/timeout-set': {
         const { randomizedElectionTimeout: ticks, electionElapsed: elapsed } = event;
         const phase = firstTicks.get(id.node) ?? world.nodes[id.node]?.tickAt ?? at;
@@ -107,9 +133,14 @@ function momentsOf({ world, records }: FigureRun, region: RegionId, tick: Micros
 
 interface Timing {
   readonly now: Micros;
-  readonly tick: Micros;
-  /** A follower that hears from its leader at least this often counts as following, not waiting. */
-  readonly gap: Micros;
+  /** A follower that hears from its leader at least every this many ticks counts as following, not waiting. */
+  readonly gapTicks: number;
+}
+
+/** Keeps the ticks that a wait has counted, and gives the rest their new length. */
+function rescale(wait: TimerWait, { at, tick }: Moment, newTick: Micros): void {
+  wait.deadline = at + Math.max(1, Math.ceil((wait.deadline - at) / tick)) * newTick;
+  wait.length = (wait.length / tick) * newTick;
 }
 
 /** Ends the newest wait at `at`, and merges it into the store's `follows` span. */
@@ -123,15 +154,16 @@ function mergeIntoFollowing(spans: TimerSpan[], wait: TimerWait, at: Micros): vo
 }
 
 /** Turns moments into spans. Each moment either leaves the current span open, or ends it and may begin the next. */
-function spansFrom(moments: readonly Moment[], { now, tick, gap }: Timing): TimerSpan[] {
+function spansFrom(moments: readonly Moment[], { now, gapTicks }: Timing): TimerSpan[] {
   const spans: TimerSpan[] = [];
   let currentSpan: TimerSpan | null = null;
   let role: Role = 'follower';
   for (const moment of moments) {
-    const { at, timer, stops } = moment;
+    const { at, tick, timer, stops } = moment;
     const previousRole: Role = role;
     role = moment.role ?? role;
     const wait: TimerWait | null = currentSpan?.kind === 'wait' ? currentSpan : null;
+    if (wait !== null && moment.newTick !== undefined) rescale(wait, moment, moment.newTick);
     const hasCampaigned = moment.role === 'pre-candidate' || moment.role === 'candidate';
     const passedPreVote = previousRole === 'pre-candidate' && role === 'candidate';
     const isSteered = moment.role === undefined && (moment.isSteered ?? timer?.isReset === false);
@@ -163,7 +195,7 @@ function spansFrom(moments: readonly Moment[], { now, tick, gap }: Timing): Time
       const hasRunOut = hasCampaigned && at >= wait.deadline - tick / 2;
       wait.end = hasRunOut ? 'ran-out' : next?.kind === 'wait' ? 'reset' : 'stopped';
       const isHeartbeat = wait.isStartedByLeader && next?.kind === 'wait' && next.isStartedByLeader;
-      if (isHeartbeat && at - wait.from <= gap) mergeIntoFollowing(spans, wait, at);
+      if (isHeartbeat && at - wait.from <= gapTicks * tick) mergeIntoFollowing(spans, wait, at);
       // If a candidate loses its election immediately, extend the wait that it began as a candidate.
       else if (
         previousRole !== 'follower' &&
@@ -187,12 +219,13 @@ export function timerSpans(
 ): Map<NodeId, TimerSpan[]> {
   const { now, world } = run;
   const tick = microsOf(world.settings['raftstore.raft-base-tick-interval']);
-  const gap = 2 * tick * world.settings['raftstore.raft-heartbeat-ticks'];
+  const gapTicks = 2 * world.settings['raftstore.raft-heartbeat-ticks'];
   return new Map(
-    [...momentsOf(run, region, tick)].map(([store, moments]) => {
-      const spans = spansFrom(moments, { now, tick, gap });
+    [...momentsOf(run, region)].map(([store, moments]) => {
+      const spans = spansFrom(moments, { now, gapTicks });
       const last = spans.at(-1);
-      const isFresh = last?.kind === 'wait' && last.isStartedByLeader && now - last.from <= gap;
+      const isFresh =
+        last?.kind === 'wait' && last.isStartedByLeader && now - last.from <= gapTicks * tick;
       if (isFresh && last.end === 'running' && hasLeaderContact(store))
         mergeIntoFollowing(spans, last, now);
       return [store, spans];

@@ -28,6 +28,7 @@ import {
 } from './majority-groups.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { spaceOfRequest } from '../../../../tikv/client/request.ts';
+import { tunedBy } from '../../../topics/tune/tuning.ts';
 
 export type MajorityPart =
   | 'values'
@@ -122,10 +123,10 @@ function moveOf({ pd }: World, region: RegionId): MajorityFacts['move'] {
 
 function commandsIn({ world, records }: FigureRun, region: RegionId) {
   const issued = records.flatMap(({ event }) => (event.type === 'command/given' ? [event] : []));
-  const targetIn = ({ command }: (typeof issued)[number]): number[] =>
-    command.type === 'config-set' && command.name === 'replication.max-replicas'
-      ? [Number(command.value)]
-      : [];
+  const targetIn = ({ command }: (typeof issued)[number]): number[] => {
+    const tuning = tunedBy(command);
+    return tuning?.control === 'replicas' ? [tuning.value] : [];
+  };
   const lastRequest = issued.findLast(({ op }) => op !== null);
   const lastOther = issued.findLast(({ op }) => op === null);
   return {
