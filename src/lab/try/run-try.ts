@@ -41,8 +41,11 @@ import { regionOfKey, versionsOfKey } from '../../projections/topics/transaction
 import { microsOf } from '../../tikv/config.ts';
 import { allowanceRefusal, type Allowance } from '../commands/allowance.ts';
 import type { Operation } from '../../projections/state/clients.ts';
+import { yieldCommand } from '../../projections/explanations/actions/requests-offer.ts';
 
 const SETUP_WITHIN: Micros = 20_000_000;
+/** A transfer that a fault holds up for longer than this makes the user's request queue behind it. */
+const YIELD_WITHIN: Micros = 5_000_000;
 const POLL_INTERVAL: Micros = 10_000;
 /** A poll interval short enough for a command to catch a message in flight. */
 const FAST_POLL: Micros = 1000;
@@ -134,6 +137,7 @@ class ActionRun {
   async run(plan: ActionPlan): Promise<RunAnswer> {
     const { hint, clients, setup, commands, waits } = plan;
     try {
+      if (!commands.some(({ type }) => type === 'load')) await this.#takeFromRequests(clients);
       await (setup === null ? this.#startClients(clients) : this.#prepare(setup, clients));
       if (plan.step !== undefined) return await this.#takeStep(plan, plan.step);
       let answer: RunAnswer = { ok: true, kind: 'text', text: hint, at: this.#lab.now() };
@@ -231,6 +235,18 @@ class ActionRun {
     ]);
     const [raw = [], txn = []] = results.map((result) => ('pairs' in result ? result.pairs : []));
     return raw.filter(([key]) => !txn.some(([other]) => other === key));
+  }
+
+  /** Makes Requests give up these clients, and lets their last transfers end, so that the action starts at once. */
+  async #takeFromRequests(clients: readonly NodeId[]): Promise<void> {
+    const { world, conductor } = this.#lab;
+    const command = yieldCommand(world, clients);
+    if (command === null) return;
+    await this.#issue(command, 'setup');
+    const endAt = conductor.now + YIELD_WITHIN;
+    const isTransfer = ({ client, request }: Operation): boolean =>
+      clients.includes(client) && request.type === 'move';
+    await this.#waitFor(() => conductor.now >= endAt || !openOperations(world).some(isTransfer));
   }
 
   async #startClients(clients: readonly NodeId[]): Promise<void> {

@@ -16,6 +16,7 @@ import {
   type ClientRequest,
 } from '../../tikv/client/request.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
+import { clientsOfLoad } from '../../sim/commands/clients.ts';
 
 interface Operation {
   /** The index of the recorded command that started this operation. */
@@ -69,8 +70,8 @@ export class ConversionTrial {
     const { event } = record;
     const client = record.id.node;
     if (event.type === 'command/given') {
-      const origin = event.command.type === 'load' ? event.command.client : event.op;
-      if (origin !== null) this.#origins.set(origin, this.#issuing);
+      const origins = event.command.type === 'load' ? clientsOfLoad(event.command) : [event.op];
+      for (const origin of origins) if (origin !== null) this.#origins.set(origin, this.#issuing);
     } else if (event.type === 'client/op-started') {
       const { op, request } = event;
       const index = this.#origins.get(isLoadOp(op) ? client : op) ?? -1;

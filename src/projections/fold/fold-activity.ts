@@ -32,6 +32,8 @@ import { isNewer } from './fold-region.ts';
 import { leaderGap } from '../topics/raft/succession.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
 import { isWriteStep, stepAround } from '../topics/clients/step-requests.ts';
+import { isRequestsLoad } from '../../tikv/client/load.ts';
+import { requestsOf } from '../topics/requests/requests.ts';
 
 /** Appends an item to the activity list, `world.history`. It replaces `earlier`, if given, and continues its count. */
 export function putActivity(
@@ -77,11 +79,13 @@ export function noteCommand(world: World, at: Micros, command: Command): void {
     (command.type === 'kill' || command.type === 'pause') && isTheLeader(world, command.node);
   const traffic = ('client' in command ? world.clients[command.client]?.load : trafficLoad(world))
     ?.load;
+  const requests = command.type === 'load' ? requestsOf(world)?.load : undefined;
   putSingle(world, at, commandTopic(world, command), {
     type: 'command',
     given,
     hitsLeader,
     ...(traffic?.kind === 'traffic' && { traffic }),
+    ...(requests && { requests }),
   });
 }
 
@@ -242,11 +246,12 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
   if (event.type !== 'client/op-ended') return;
   const { op, outcome } = event;
   if (isLoadOp(op)) {
-    // Skip generated traffic, even requests that end after it stops, because the traffic charts already count them.
+    // Skip traffic and Requests, even what ends after they stop, because the timeline's curves already count them.
     const running = world.clients[client]?.load;
-    if (running?.load.kind === 'traffic') return;
+    if (running && (running.load.kind === 'traffic' || isRequestsLoad(running.load))) return;
     const earlier = mergeableItem(world, 'load', (item) => item.client === client);
-    if (!running && !earlier && world.traffic.lastLoad?.client === client) return;
+    const { lastLoad, lastRequests } = world.traffic;
+    if (!running && !earlier && (lastLoad?.client === client || lastRequests !== null)) return;
     const failed = (earlier?.failed ?? 0) + (outcome.status === 'ok' ? 0 : 1);
     return putActivity(world, at, { type: 'load', client, failed }, earlier);
   }

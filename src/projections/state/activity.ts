@@ -3,7 +3,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
-import type { Load } from '../../tikv/client/load.ts';
+import type { Load, RequestsLoad } from '../../tikv/client/load.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
@@ -46,8 +46,9 @@ export type SingleEvent =
       readonly given: IssuedCommand;
       /** Whether the command stopped PD's leader, or the leader of the only Region. */
       readonly hitsLeader: boolean;
-      /** The workload that was running before the command. */
+      /** The workloads that were running before the command. */
       readonly traffic?: Load;
+      readonly requests?: RequestsLoad;
     }
   /** A finished operation. If a bank transfer had to start over, `conflict` is the key that caused it. */
   | {

@@ -20,6 +20,7 @@ export const TRY_ICONS: Readonly<Record<TryRequest['type'], IconName>> = {
   zone: 'flag',
   tune: 'clock',
   load: 'send',
+  requests: 'send',
   prepare: 'check',
   tie: 'kill',
   cut: 'cut',

@@ -187,6 +187,11 @@ const transaction: Finder = (world, narration) => {
   return txn && { type: 'transaction', name: txn.name };
 };
 
+const conflict: Finder = (world, narration) => {
+  const txn = txnOf(world, claimOf(narration, 'conflict')?.startTs ?? -1);
+  return txn && { type: 'transaction', name: txn.name };
+};
+
 const traffic: Finder = (_, narration) => {
   const diagnosis = claimOf(narration, 'traffic');
   if (diagnosis) return diagnosis.limit.type === 'stopped' ? null : { type: 'traffic' };
@@ -198,7 +203,7 @@ const traffic: Finder = (_, narration) => {
 const FINDERS: Readonly<Record<NarrationKind, readonly Finder[]>> = {
   starting: [],
   calm: [],
-  load: [],
+  load: [conflict],
   news: [item],
   traffic: [traffic],
 

@@ -13,6 +13,8 @@ import type { STAGED_ACTIONS, SuggestedStep } from './offer.ts';
 import { offerOf } from './offers.ts';
 import { firstRepair } from './repair.ts';
 import { trafficStep } from './traffic-step.ts';
+import { requestsOf } from '../../topics/requests/requests.ts';
+import { requestsStep } from './requests-step.ts';
 
 export function nextStep(world: World, { kind, pace, claims }: Narration): SuggestedStep | null {
   const diagnosis = claims.find((claim) => 'limit' in claim);
@@ -40,6 +42,8 @@ export function nextStep(world: World, { kind, pace, claims }: Narration): Sugge
   const isUnseen = (type: ActivityItem['type']): boolean =>
     newestItem(world.history, type) === undefined;
   const urgent = staged('reader') ?? (isTie ? staged('snapshot') : null) ?? firstRepair(world);
+  const requests = requestsOf(world);
+  if (urgent === null && requests !== null) return requestsStep(world, requests);
   if (urgent !== null || hasLoad(world)) return urgent;
   if (kind === 'joined') return replicaMove(world);
   // Do not suggest a fault while a transaction is open, because it would distract from that transaction.

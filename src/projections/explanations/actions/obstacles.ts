@@ -21,6 +21,8 @@ import {
 import { regionStatus } from '../../topics/status/region-status.ts';
 import { type ActionPlan, unavailable, type ActionOffer, type ActionSetup } from './offer.ts';
 import { advice } from '../../topics/wording/advice.ts';
+import { isLoadOp } from '../../../tikv/client/load-runner.ts';
+import { requestsOf } from '../../topics/requests/requests.ts';
 
 /** Whether the client's next request would become part of a transaction. */
 export function isInTransaction(world: World, client: NodeId): boolean {
@@ -32,19 +34,26 @@ export function isInTransaction(world: World, client: NodeId): boolean {
   return txn?.phase === 'open' && txn.endedAt === null;
 }
 
-/** Returns the clients available for an action: idle ones first, then busy ones, then those to be restarted or added. */
+/** Returns the clients available for an action: idle ones first, then busy ones, then those to be restarted or added, and last those that Requests would give up. */
 export function freeClients(world: World): NodeId[] {
   const withStatus = (status?: string): NodeId[] =>
     ALL_CLIENTS.filter((client) => world.nodes[client]?.status === status);
   const running = withStatus('up').filter(
     (client) => !isInTransaction(world, client) && world.clients[client]?.load === null,
   );
+  const yielding = withStatus('up').filter(
+    (client) => !isInTransaction(world, client) && runsRequests(world, client),
+  );
   const idle = running.filter((client) => isIdle(world, client));
-  return [...new Set([...idle, ...running, ...withStatus('down'), ...withStatus()])];
+  return [...new Set([...idle, ...running, ...withStatus('down'), ...withStatus(), ...yielding])];
 }
 
+export const runsRequests = (world: World, client: NodeId): boolean =>
+  requestsOf(world)?.clients.includes(client) === true;
+
+/** Whether the client has no open request of the user's. */
 export const isIdle = (world: World, client: NodeId): boolean =>
-  (world.clients[client]?.open.length ?? 0) === 0;
+  world.clients[client]?.open.every(({ op }) => isLoadOp(op)) ?? true;
 
 export const noFreeClient = (): string =>
   paragraph([

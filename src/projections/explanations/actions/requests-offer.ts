@@ -12,7 +12,7 @@ import {
   type RequestsLoad,
 } from '../../../tikv/client/load.ts';
 import { COLORS, keysOfLoad } from '../../../tikv/client/requests-load.ts';
-import type { NodeId } from '../../../tikv/ids.ts';
+import { SECOND, type NodeId } from '../../../tikv/ids.ts';
 import { isBalance } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { loadWords } from '../../topics/clients/request-words.ts';
@@ -79,15 +79,16 @@ export function yieldCommand(world: World, needed: readonly NodeId[]): Command |
   const requests = requestsOf(world);
   if (requests === null || !requests.clients.some((each) => needed.includes(each))) return null;
   const { load, since } = requests;
+  if (!usesSession(load)) return null;
   const isFree = (client: NodeId): boolean =>
     !needed.includes(client) &&
     world.nodes[client]?.status === 'up' &&
     canRunRequests(world, client) &&
     !isInTransaction(world, client);
   const kept = requests.clients.filter(isFree);
-  const clients =
-    kept.length > 0 || usesSession(load) ? kept : ALL_CLIENTS.filter(isFree).slice(-1);
-  const duration = load.duration === null ? null : since + load.duration - world.at;
+  const clients = kept.length > 0 ? kept : ALL_CLIENTS.filter(isFree).slice(-1);
+  const duration =
+    load.duration === null ? null : Math.max(SECOND, since + load.duration - world.at);
   return clients.length === 0 ? null : startCommand({ ...load, clients, duration });
 }
 

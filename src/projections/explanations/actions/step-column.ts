@@ -18,7 +18,7 @@ import { heldLocks, isDeadlocked } from '../../topics/transactions/transaction.t
 import { nameWord, txnName } from '../../topics/transactions/txn-words.ts';
 import { keysAfterConversion } from './key-kinds.ts';
 import { AMOUNT, OTHER_AMOUNT } from './money-offers.ts';
-import { isIdle, writeObstacle } from './obstacles.ts';
+import { isIdle, runsRequests, writeObstacle } from './obstacles.ts';
 import { BALANCE, type ManualStep, type StepRequest } from './offer.ts';
 import { firstRepair } from './repair.ts';
 import { missingAccounts, openWork, refusedKey } from './step-offer.ts';
@@ -82,7 +82,7 @@ function stateOf(world: World, client: NodeId): Pick<StepColumn, 'state'> & Part
     };
     return { state: 'down', help: status === 'down' ? restart : null };
   }
-  if (world.clients[client]?.load)
+  if (world.clients[client]?.load && !runsRequests(world, client))
     return {
       state: 'stuck',
       reason: t('{client} is running a load.', { client }),

@@ -14,7 +14,7 @@ import { nextTransaction } from '../../topics/cluster/selectors.ts';
 import { regionOfKey, versionsNow } from '../../topics/transactions/key-lookup.ts';
 import { advice } from '../../topics/wording/advice.ts';
 import { freeNames, keysAfterConversion, kindOfKey } from './key-kinds.ts';
-import { isIdle, isInTransaction, withSetup } from './obstacles.ts';
+import { isIdle, isInTransaction, runsRequests, withSetup } from './obstacles.ts';
 import { unavailable, type ActionOffer, type StepRequest, simplePlan } from './offer.ts';
 import { stepCommands, type ResolvedStep } from './step-commands.ts';
 
@@ -68,7 +68,7 @@ export const keyObstacle = (world: World, key: Bytes): string | null =>
     : null;
 
 function clientObstacle(world: World, client: NodeId): string | null {
-  if (world.clients[client]?.load)
+  if (world.clients[client]?.load && !runsRequests(world, client))
     return paragraph([
       t('{client} is running a load.', { client }),
       advice('load', t('Stop the load first.')),

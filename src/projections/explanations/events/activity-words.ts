@@ -15,9 +15,10 @@ import { keysWord, nameWord } from '../../topics/transactions/txn-words.ts';
 import { asSentence, withoutPeriod } from '../../topics/wording/line.ts';
 import { endedHeadline } from '../../topics/clients/outcome-words.ts';
 import { actorSubject, AS_USER, type Perspective } from '../../topics/wording/perspective.ts';
-import { changeText, keepingUpText } from './traffic-rows.ts';
+import { changeText, requestsText, keepingUpText } from './traffic-rows.ts';
 import { firstFew } from '../../topics/clients/request-words.ts';
 import type { Bytes } from '../../../base/bytes.ts';
+import { isRequestsLoad } from '../../../tikv/client/load.ts';
 
 /** An invariant violation. The checkers run outside the simulation, so violations are not part of `World`. */
 export interface BrokenInvariant {
@@ -145,7 +146,12 @@ const SINGLE_EVENT_TEXTS: ByType<SingleEvent, string, [perspective: Perspective]
 
 /** Describes a command for the activity list, with simpler wording than the event list for commands that beginners use. */
 function commandSentence(
-  { given: issued, hitsLeader, traffic }: Omit<Extract<SingleEvent, { type: 'command' }>, 'type'>,
+  {
+    given: issued,
+    hitsLeader,
+    traffic,
+    requests,
+  }: Omit<Extract<SingleEvent, { type: 'command' }>, 'type'>,
   perspective: Perspective,
 ): string {
   const { command } = issued;
@@ -162,7 +168,10 @@ function commandSentence(
   if (command.type === 'restart') return t('{actor} restarted {node}.', { actor, node });
   if (command.type === 'load' && command.load.kind === 'traffic')
     return changeText(actor, traffic, command.load);
-  if (traffic && command.type === 'load-stop') return t('{actor} stopped the traffic.', { actor });
+  if (command.type === 'load' && isRequestsLoad(command.load))
+    return requestsText(actor, requests, command.load);
+  if (traffic && command.type === 'load-stop' && !command.isShared)
+    return t('{actor} stopped the traffic.', { actor });
   if (traffic && command.type === 'admin' && command.request.type === 'split')
     return t('{actor} split the data.', { actor });
   if (command.type === 'load') return t('{actor} started a load.', { actor });

@@ -2,10 +2,11 @@
 // up.
 
 import { t } from '../../../language/translate.ts';
-import type { Load } from '../../../tikv/client/load.ts';
+import type { Load, RequestsLoad } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { ItemOf } from '../../state/activity.ts';
 import { counted, nodeNames } from '../../state/format.ts';
+import { requestsChoiceName } from '../../topics/requests/requests.ts';
 
 /** Describes how the workload changed. It names the change only if exactly one option differs. */
 export function changeText(actor: string, earlier: Load | undefined, load: Load): string {
@@ -34,6 +35,19 @@ export function changeText(actor: string, earlier: Load | undefined, load: Load)
   ].filter((change) => change !== false);
   const [first, second] = changes;
   return first && !second ? first : t('{actor} changed the traffic.', { actor });
+}
+
+export function requestsText(
+  actor: string,
+  earlier: RequestsLoad | undefined,
+  { kind, rate }: RequestsLoad,
+): string {
+  const choice = requestsChoiceName(kind);
+  if (earlier === undefined)
+    return t('{actor} turned the requests on: {choice}.', { actor, choice });
+  return kind === earlier.kind
+    ? t('{actor} set the requests to {rate} a second.', { actor, rate })
+    : t('{actor} switched the requests to {choice}.', { actor, choice });
 }
 
 export function keepingUpText({ isBehind, full, isAll }: ItemOf<'traffic'>): string {

@@ -45,6 +45,8 @@ import { nameIn } from '../../state/format.ts';
 import type { Command } from '../../../sim/command.ts';
 import { endedSentence } from '../../topics/clients/outcome-words.ts';
 import { missingVoterSentence } from '../../topics/status/outage-words.ts';
+import { narrateBusyCluster } from './busy-cluster.ts';
+import { requestsOf } from '../../topics/requests/requests.ts';
 
 /** Returns the headline for time `at`. `broken` lists all invariant violations in the run, including later ones. */
 export function narrate(
@@ -66,6 +68,12 @@ export function narrate(
         joinStory(world, at, lastCommand) ??
         discardedSince(world, lastCommand.at) ??
         faultStory(world, lastCommand)));
+  const requests = requestsOf(world);
+  if (requests !== null)
+    return (
+      narrateTie(world) ??
+      withFreshSplit(world, at, narrateBusyCluster(world, at, requests, story ?? null))
+    );
   const usual = story
     ? (changeAfter(world, at, story) ?? story.narration)
     : fallbackNarration(world, at);
@@ -183,6 +191,7 @@ function fallbackNarration(world: World, at: Micros): Narration {
 
 /** Describes a command's effect for the headline, because the activity list already shows the command itself. */
 function effectOf(world: World, command: Command): string | null {
+  if (command.type === 'load-stop' && command.isShared) return t('The requests are off.');
   if (command.type === 'mutate' && command.on)
     return t('The cluster now breaks one of TiKV’s rules.');
   if (command.type === 'kill-at' && command.step !== null)

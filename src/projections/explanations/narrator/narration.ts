@@ -92,6 +92,8 @@ export type Claim = Readonly<
   /** This version of the key is committed, although its lock may not have been resolved yet. */
   | ({ type: 'version'; key: Bytes } & ReadVersion)
   | { type: 'met'; startTs: number; key: Bytes; holder: number }
+  /** A write conflict kept the transaction from committing. */
+  | { type: 'conflict'; startTs: number }
   /** The operation ran into a lock of transaction `holder`. `status` is what it learned about that transaction. */
   | { type: 'asked'; op: number; holder: number; status: LockEncounter['status'] }
   | { type: 'tie'; region: RegionId; term: number; stores: readonly NodeId[] }

@@ -7,6 +7,7 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import { nodeName } from '../../state/format.ts';
 import { requestWords, loadName, loadWords } from '../clients/request-words.ts';
 import { type CommandIcon, type WhatIfWords, LINE_ONLY, type WordsTable } from './words-table.ts';
+import { isRequestsLoad } from '../../../tikv/client/load.ts';
 
 export const clientCommands: WordsTable<ClientsCommand['type']> = {
   // `request` and `outside` get no line in the event list, because the client's own events report them.
@@ -38,12 +39,20 @@ export const clientCommands: WordsTable<ClientsCommand['type']> = {
   },
   load: {
     line: ({ client, load }, { actor }) =>
-      rich('<strong>{actor} started a load on {client}</strong>: {load}', {
-        actor,
-        client: nodeName(client),
-        load: loadWords(load),
-      }),
-    mark: ({ load }) => t('load {kind}', { kind: loadName(load) }),
+      isRequestsLoad(load)
+        ? rich('<strong>{actor} turned the requests on</strong>: {load}', {
+            actor,
+            load: loadWords(load),
+          })
+        : rich('<strong>{actor} started a load on {client}</strong>: {load}', {
+            actor,
+            client: nodeName(client),
+            load: loadWords(load),
+          }),
+    mark: ({ load }) =>
+      isRequestsLoad(load)
+        ? t('{choice}, {rate}/s', { choice: loadName(load), rate: load.rate })
+        : t('load {kind}', { kind: loadName(load) }),
     icon: 'send',
     clause: 'bold',
     button: ({ client }, world) =>
@@ -51,12 +60,14 @@ export const clientCommands: WordsTable<ClientsCommand['type']> = {
     whatIf: null,
   },
   'load-stop': {
-    line: ({ client }, { actor }) =>
-      rich('<strong>{actor} stopped the load on {client}</strong>', {
-        actor,
-        client: nodeName(client),
-      }),
-    mark: () => t('load stop'),
+    line: ({ client, isShared }, { actor }) =>
+      isShared
+        ? rich('<strong>{actor} turned the requests off</strong>', { actor })
+        : rich('<strong>{actor} stopped the load on {client}</strong>', {
+            actor,
+            client: nodeName(client),
+          }),
+    mark: ({ isShared }) => (isShared ? t('requests off') : t('load stop')),
     icon: 'send',
     clause: null,
     button: () => t('Stop the load'),

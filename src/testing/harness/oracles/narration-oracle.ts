@@ -263,6 +263,10 @@ function holds(facts: Evidence, claim: Claim, now: number): boolean {
       return (facts.stages.get(`${claim.startTs} ${claim.key}`) ?? 'untouched') === claim.is;
     case 'version':
       return versionClaimHolds(facts, claim);
+    case 'conflict':
+      return facts
+        .all('client/txn-ended')
+        .every(({ event }) => event.startTs !== claim.startTs || event.status !== 'committed');
     case 'met':
       return facts.meetings.has(`${claim.startTs} ${claim.key} ${claim.holder}`);
     case 'operator': {

@@ -16,6 +16,8 @@ import { isDefaultSpeed } from './lesson-speed.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import type { Narration } from '../../../projections/explanations/narrator/narration.ts';
 import { visibleNodesOf } from '../../../projections/pictures/cluster/visible-nodes.ts';
+import { requestsOf } from '../../../projections/topics/requests/requests.ts';
+import { REQUESTS_SPEED } from '../requests-speed.ts';
 
 /** These speeds are in virtual time per real second. A message takes about 30 ms. */
 const MESSAGE_SPEED: Micros = 70_000;
@@ -91,7 +93,7 @@ export function paceByNarrator({ session, source }: Live, { followsAll = false }
     const mayPace =
       autoPace &&
       playground === null &&
-      isDefaultSpeed(speed) &&
+      (isDefaultSpeed(speed) || (speed === REQUESTS_SPEED && requestsOf(source.live) !== null)) &&
       (followsAll || current !== null || hasJustActed());
     const narration = mayPace ? narrate(source.live, session.shownAt()) : null;
     if (narration === null || narration.pace === 'rest') {

@@ -1,11 +1,12 @@
 // Decides whether the timeline shows traffic charts instead of leaders and individual writes.
 
 import type { World } from '../../../projections/state/world.ts';
-import { HEAVY_RATE, isHeavy } from '../../../projections/topics/traffic/loads.ts';
+import { HEAVY_RATE, isBusy } from '../../../projections/topics/traffic/loads.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import { useLiveModel } from '../../state/cluster/live.ts';
 import { useTimelineZoom } from '../../state/selection/timeline-zoom.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
+import { isRequestsLoad } from '../../../tikv/client/load.ts';
 
 const LINGER_TIME: Micros = 60 * SECOND;
 
@@ -14,13 +15,15 @@ const LINGER_TIME: Micros = 60 * SECOND;
  * than `from`, or until the user sends a request, which needs a bar in the Writes row.
  */
 export function hasCurves(world: World, from: Micros): boolean {
-  if (isHeavy(world)) return true;
+  if (isBusy(world)) return true;
   const lastLoad = world.timeline.faults.findLast(
     ({ command }) => command.type === 'load',
   )?.command;
-  const wasTraffic = lastLoad?.type === 'load' && lastLoad.load.kind === 'traffic';
+  const isAlwaysCharted =
+    lastLoad?.type === 'load' &&
+    (lastLoad.load.kind === 'traffic' || isRequestsLoad(lastLoad.load));
   const last = world.traffic.seconds.findLast(
-    ({ wanted }) => wanted >= (wasTraffic ? 1 : HEAVY_RATE),
+    ({ wanted }) => wanted >= (isAlwaysCharted ? 1 : HEAVY_RATE),
   );
   if (last === undefined || (last.second + 1) * SECOND <= from) return false;
   return !world.deeds.list.some(

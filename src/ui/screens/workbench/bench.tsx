@@ -28,6 +28,7 @@ import { usePanelMemory } from './panel-memory.ts';
 import { Side } from './side.tsx';
 import { Loading } from '../../components/loading.tsx';
 import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
+import { useRequestsSpeed } from '../../actions/requests-speed.ts';
 
 /** Shows the active tool's icon as the cursor. */
 const cursorStyle = (tool: Tool) =>
@@ -55,6 +56,7 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
   const isInScene = useInScene();
   useEffect(() => (isInScene ? undefined : paceByNarrator(live)), [live, isInScene]);
   useEffect(() => (isInScene ? undefined : hurryOnlyThroughWaits(live)), [live, isInScene]);
+  useRequestsSpeed(!isInScene);
   // The table of transaction steps has its own buttons, so it needs neither the legend nor the action row.
   const isSteps = useView() === 'steps';
   const isPast = useIsPast();

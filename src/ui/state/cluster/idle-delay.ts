@@ -3,12 +3,12 @@
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { isRoutine } from '../../../projections/pictures/cluster/message-style.ts';
-import { isHeavy } from '../../../projections/topics/traffic/loads.ts';
+import { isBusy } from '../../../projections/topics/traffic/loads.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { WorldSource } from './world-source.ts';
 
 /** The highest speed at which the user can follow a single message. */
-const FOLLOWED_MAX: Micros = 250_000;
+export const FOLLOWED_MAX: Micros = 250_000;
 const SHORTEST_MS = 80;
 const LONGEST_MS = 300;
 /** The maximum virtual time per sleep, so that a message sent during one is still visible for most of its path. */
@@ -35,5 +35,5 @@ export function idleDelayMs(session: Session, { live, looking }: WorldSource): n
 export function isTooFast(session: Session, { live }: WorldSource): boolean {
   const { speed, playground, hasTempo } = session.state();
   if (!session.runsByItself() || hasTempo || playground !== null) return false;
-  return (speed === 'max' || speed > FOLLOWED_MAX) && isHeavy(live);
+  return (speed === 'max' || speed > FOLLOWED_MAX) && isBusy(live);
 }

@@ -3,13 +3,14 @@
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
 import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shows-traffic.ts';
-import { isHeavy } from '../../../projections/topics/traffic/loads.ts';
+import { isBusy, isHeavy } from '../../../projections/topics/traffic/loads.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { lazyModule } from '../../components/lazy-component.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useMessageVisibility } from '../../state/cluster/message-visibility.ts';
 import type { PictureOptions } from './parts/picture-options.ts';
 import type * as Parts from './traffic/traffic-parts.ts';
+import { FOLLOWED_MAX } from '../../state/cluster/idle-delay.ts';
 
 export type TrafficParts = typeof Parts;
 
@@ -40,9 +41,10 @@ export function useIsBusy(): boolean {
   const { lookBack } = useLive().source;
   return useModel(
     (world) => {
-      if (!isHeavy(world)) return false;
+      if (!isBusy(world)) return false;
       if (lookBack.story !== undefined) return lookBack.looking?.replaying === true;
-      return rate > SLOW && (lookBack.isLive ? playing : lookBack.playsAtSpeed);
+      const isFast = rate > (isHeavy(world) ? SLOW : FOLLOWED_MAX);
+      return isFast && (lookBack.isLive ? playing : lookBack.playsAtSpeed);
     },
     [lookBack, playing, rate],
   );

@@ -17,6 +17,7 @@ import { originOf } from '../../../topics/trace/critical-path.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
 import type { Cause } from '../answer/cause.ts';
 import { commandCause } from './obstacles.ts';
+import { clientsOfLoad } from '../../../../sim/commands/clients.ts';
 
 /** Returns the journal record of each call's request message. */
 export const requestsOf = ({ records }: Query, calls: readonly TraceSpan[]): SendRecord[] =>
@@ -48,7 +49,7 @@ export const handlingRecords = <
   });
 
 export const lastLoadCommand = (query: Query, limit: Limit, client: NodeId) =>
-  lastCommand(query, limit, (each) => each.type === 'load' && each.client === client);
+  lastCommand(query, limit, (each) => each.type === 'load' && clientsOfLoad(each).includes(client));
 
 /** Finds the command that started an operation. For an operation of a workload, that is the `load` command. */
 export function requestOf(

@@ -1,0 +1,165 @@
+// Narrates a cluster under Requests. The headline follows the user's own action while it lasts. After that it reports
+// elections, PD's moves and the first conflict, but never a single request, so that time does not slow down.
+
+import { paragraph, t } from '../../../language/translate.ts';
+import { isLoadOp } from '../../../tikv/client/load-runner.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
+import { newestItem } from '../../state/activity.ts';
+import { nodeNames, shown } from '../../state/format.ts';
+import type { OperatorState } from '../../state/pd.ts';
+import type { World } from '../../state/world.ts';
+import { mapRegions } from '../../topics/cluster/region-map.ts';
+import { isPaused } from '../../topics/cluster/selectors.ts';
+import type { Requests } from '../../topics/requests/requests.ts';
+import { missingVoterSentence } from '../../topics/status/outage-words.ts';
+import { fitHeadline, narrateItem } from './activity-narration.ts';
+import { isSound, missingStores, outClaims, pdOutage, problemsOf } from './cluster-problems.ts';
+import { narrateElections, narrateStatus } from './faults.ts';
+import { operatorsOf } from './moves.ts';
+import { narrating, withClaims, type Narration, type Story, type Wording } from './narration.ts';
+import { narrateRepairs } from './regions.ts';
+
+/** How long a result stays in the headline. That is time to read it even at real speed. */
+const HEADLINE_TIME: Micros = 3 * SECOND;
+/** PD's moves follow each other closely, so their headline bridges a gap this long. */
+const MOVES_GAP: Micros = SECOND;
+
+/** `story` is the narration of the user's last action, if it has one. */
+export function narrateBusyCluster(
+  world: World,
+  at: Micros,
+  requests: Requests,
+  story: Story | null,
+): Narration {
+  if (story !== null && isCurrent(story, at)) return story.narration;
+  const last = world.deeds.list.at(-1);
+  const news =
+    narrateElections(world, last) ??
+    pdOutage(world) ??
+    narrateRepairs(world, at, 0) ??
+    narrateNews(world, at) ??
+    firstConflict(world, at, requests) ??
+    narrateBalancing(world, at) ??
+    narrateStoresOut(world, requests) ??
+    narrateRequests(world, requests);
+  return { ...news, pace: 'rest' };
+}
+
+function isCurrent({ narration, until }: Story, at: Micros): boolean {
+  const events = narration.claims.flatMap((claim) => (claim.type === 'event' ? claim.at : []));
+  return narration.pace !== 'rest' || at < Math.max(until, ...events) + HEADLINE_TIME;
+}
+
+/** Reports a recent election, a refusal, or the result of a request that has no story. */
+function narrateNews(world: World, at: Micros): Narration | null {
+  const since = Math.max(at - HEADLINE_TIME, world.deeds.list.at(-1)?.at ?? 0);
+  const item =
+    newestItem(world.history, 'elections', (each) => each.at > since) ??
+    newestItem(
+      world.history,
+      'single',
+      ({ at: time, single }) => time >= since && !['command', 'setup'].includes(single.type),
+    );
+  return item ? narrateItem(world, item) : null;
+}
+
+function firstConflict(world: World, at: Micros, { since }: Requests): Narration | null {
+  const [loser] = world.transactions.list
+    .filter((txn) => txn.conflict !== null && txn.begunAt >= since && isLoadOp(txn.lastOp))
+    .toSorted((a, b) => a.conflict!.at - b.conflict!.at);
+  if (!loser?.conflict || at >= loser.conflict.at + HEADLINE_TIME) return null;
+  const key = shown(loser.conflict.key);
+  return narrating('load', 'rest', [{ type: 'conflict', startTs: loser.startTs }])(
+    t('Two transactions conflict at {key}.', { key }),
+    t(
+      '{client} read {key}, but the other one wrote it first. {client} has to start over, so that no update is lost.',
+      { client: loser.client, key },
+    ),
+  );
+}
+
+const movesReplica = ({ plan: { steps } }: OperatorState): boolean =>
+  steps.some(({ type }) => type === 'AddLearner') &&
+  steps.some(({ type }) => type === 'RemovePeer') &&
+  !steps.some(({ type }) => type === 'MergeRegion');
+
+function narrateBalancing(world: World, at: Micros): Narration | null {
+  const running = operatorsOf(world).filter(movesReplica);
+  const hasJustMoved = world.pd.ended.some(
+    (move) =>
+      move.status === 'SUCCESS' && at < (move.endedAt ?? 0) + MOVES_GAP && movesReplica(move),
+  );
+  if (running.length === 0 && !hasJustMoved) return null;
+  return narrating(
+    'moving',
+    'rest',
+    running.map(({ plan, step }) => ({ type: 'operator', id: plan.id, step })),
+  )(
+    t('PD moves replicas to spread the work.'),
+    t(
+      'A new replica gets a snapshot and a vote, and then the old one goes. Requests go on meanwhile.',
+    ),
+  );
+}
+
+function narrateStoresOut(world: World, { clients }: Requests): Narration | null {
+  const missing = missingStores(world);
+  if (missing.length === 0) return null;
+  const status = narrateStatus(world);
+  const hasAnswers = world.traffic.recent.slice(-3).some(({ times }) => times.length > 0);
+  if (!hasAnswers || problemsOf(world).vacant.length > 0) return status;
+  const { what, then } = fitHeadline(
+    paragraph([missingVoterSentence(world, missing), t('Requests go on.')]),
+    t('Requests go on.'),
+    status.then,
+  );
+  return withClaims({ ...status, what, then }, [{ type: 'load', client: clients[0]! }]);
+}
+
+function narrateRequests(world: World, requests: Requests): Narration {
+  const { clients } = requests;
+  if (clients.every((client) => isPaused(world, client)))
+    return narrating(
+      'load',
+      'rest',
+      outClaims(world, clients),
+    )(missingVoterSentence(world, clients), t('A paused client sends no requests.'));
+  const { what, then } = requestsWords(world, requests);
+  const claims = clients.map((client) => ({ type: 'load', client }) as const);
+  return narrating('load', 'rest', claims)(what, then);
+}
+
+function requestsWords(world: World, { choice, clients, load }: Requests): Wording {
+  const subject = { clients: nodeNames(clients), count: clients.length };
+  switch (choice) {
+    case 'keys':
+      return {
+        what: t('{clients} {count, plural, one {writes} other {write}} key after key.', subject),
+        then:
+          mapRegions(world).length === 1
+            ? t('The Region fills up. When it is full, it splits by itself.')
+            : t(
+                'Each write goes to the leader of its key’s Region, which copies it to the followers.',
+              ),
+      };
+    case 'transfers':
+      return {
+        what: t('{clients} {count, plural, one {moves} other {move}} money.', subject),
+        then: isSound(world)
+          ? t(
+              'A transfer locks two accounts, and then commits both or neither. So the total stays the same.',
+            )
+          : null,
+      };
+    case 'one-account':
+      return {
+        what: t('Every transfer needs {account}.', { account: load.accounts?.[0] ?? '' }),
+        then:
+          clients.length > 1 && isSound(world)
+            ? t(
+                'Of the transfers that overlap, only one can commit. The others start over, however many stores there are.',
+              )
+            : null,
+      };
+  }
+}
