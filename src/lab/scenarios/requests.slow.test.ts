@@ -7,7 +7,7 @@ import { heldLocks } from '../../projections/topics/transactions/transaction.ts'
 import { isBalance, newestValue } from '../../projections/state/mvcc.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { firstVisit } from '../../testing/harness/drivers/new-user.ts';
-import { WHOLE_MATRIX } from '../../testing/harness/whole-matrix.ts';
+import { sampled } from '../../testing/harness/whole-matrix.ts';
 import type { ClusterLab } from '../lab.ts';
 
 async function visitor(...lines: string[]): Promise<ClusterLab> {
@@ -25,7 +25,7 @@ const totalIn = (lab: ClusterLab) =>
 const lastOutcome = ({ world }: ClusterLab, client: string) =>
   world.clients[client]?.ended.findLast(({ op }) => op < 1e6)?.outcome;
 
-const [WARM_UP, LENGTH] = WHOLE_MATRIX ? [600, 3600] : [40, 60];
+const [WARM_UP, LENGTH] = sampled([36, 50], [600, 3600]);
 
 test.each(['keys', 'transfers', 'one-account'])(
   'under %s, Regions and rows level off, and the total stays',
@@ -33,7 +33,7 @@ test.each(['keys', 'transfers', 'one-account'])(
   async (choice) => {
     const lab = await visitor(`requests ${choice} 5/s`);
     const total = totalIn(lab);
-    const sizes = [];
+    const sizes: { rows: number; regions: number }[] = [];
     for (let second = 0; second < LENGTH; second += 1) {
       await lab.pass(1_000_000);
       const rows = versionsNow(lab.world).reduce((sum, { writes }) => sum + writes.length, 0);

@@ -16,7 +16,14 @@ import { fitHeadline, narrateItem } from './activity-narration.ts';
 import { isSound, missingStores, outClaims, pdOutage, problemsOf } from './cluster-problems.ts';
 import { narrateElections, narrateStatus } from './faults.ts';
 import { operatorsOf } from './moves.ts';
-import { narrating, withClaims, type Narration, type Story, type Wording } from './narration.ts';
+import {
+  narrating,
+  withClaims,
+  type Claim,
+  type Narration,
+  type Story,
+  type Wording,
+} from './narration.ts';
 import { narrateRepairs } from './regions.ts';
 
 /** How long a result stays in the headline. That is time to read it even at real speed. */
@@ -39,11 +46,14 @@ export function narrateBusyCluster(
     narrateRepairs(world, at, 0) ??
     narrateNews(world, at) ??
     firstConflict(world, at, requests) ??
-    narrateBalancing(world, at) ??
+    narrateBalancing(world, at, requests) ??
     narrateStoresOut(world, requests) ??
     narrateRequests(world, requests);
   return { ...news, pace: 'rest' };
 }
+
+const loadClaims = ({ clients }: Requests): Claim[] =>
+  clients.map((client) => ({ type: 'load', client }));
 
 function isCurrent({ narration, until }: Story, at: Micros): boolean {
   const events = narration.claims.flatMap((claim) => (claim.type === 'event' ? claim.at : []));
@@ -78,31 +88,27 @@ function firstConflict(world: World, at: Micros, { since }: Requests): Narration
   );
 }
 
-const movesReplica = ({ plan: { steps } }: OperatorState): boolean =>
-  steps.some(({ type }) => type === 'AddLearner') &&
-  steps.some(({ type }) => type === 'RemovePeer') &&
-  !steps.some(({ type }) => type === 'MergeRegion');
+const movesReplica = ({ plan }: OperatorState): boolean => plan.reason.type === 'size';
 
-function narrateBalancing(world: World, at: Micros): Narration | null {
+function narrateBalancing(world: World, at: Micros, requests: Requests): Narration | null {
   const running = operatorsOf(world).filter(movesReplica);
   const hasJustMoved = world.pd.ended.some(
     (move) =>
       move.status === 'SUCCESS' && at < (move.endedAt ?? 0) + MOVES_GAP && movesReplica(move),
   );
   if (running.length === 0 && !hasJustMoved) return null;
-  return narrating(
-    'moving',
-    'rest',
-    running.map(({ plan, step }) => ({ type: 'operator', id: plan.id, step })),
-  )(
-    t('PD moves replicas to spread the work.'),
+  return narrating('moving', 'rest', [
+    ...running.map(({ plan, step }): Claim => ({ type: 'operator', id: plan.id, step })),
+    ...loadClaims(requests),
+  ])(
+    t('PD moves replicas to even out the stores.'),
     t(
       'A new replica gets a snapshot and a vote, and then the old one goes. Requests go on meanwhile.',
     ),
   );
 }
 
-function narrateStoresOut(world: World, { clients }: Requests): Narration | null {
+function narrateStoresOut(world: World, requests: Requests): Narration | null {
   const missing = missingStores(world);
   if (missing.length === 0) return null;
   const status = narrateStatus(world);
@@ -113,7 +119,7 @@ function narrateStoresOut(world: World, { clients }: Requests): Narration | null
     t('Requests go on.'),
     status.then,
   );
-  return withClaims({ ...status, what, then }, [{ type: 'load', client: clients[0]! }]);
+  return withClaims({ ...status, what, then }, loadClaims(requests));
 }
 
 function narrateRequests(world: World, requests: Requests): Narration {
@@ -125,8 +131,7 @@ function narrateRequests(world: World, requests: Requests): Narration {
       outClaims(world, clients),
     )(missingVoterSentence(world, clients), t('A paused client sends no requests.'));
   const { what, then } = requestsWords(world, requests);
-  const claims = clients.map((client) => ({ type: 'load', client }) as const);
-  return narrating('load', 'rest', claims)(what, then);
+  return narrating('load', 'rest', loadClaims(requests))(what, then);
 }
 
 function requestsWords(world: World, { choice, clients, load }: Requests): Wording {
