@@ -16,6 +16,7 @@ import { shortfallsOf, type Availability } from '../../topics/status/availabilit
 import { regionStatus, type RegionStatus } from '../../topics/status/region-status.ts';
 import type { RegionRemark, Remark, StoreRemark, Tone } from './parts.ts';
 import { statusLabel } from '../../topics/status/status-words.ts';
+import { requestsOf } from '../../topics/requests/requests.ts';
 
 /** A Region counts as new for this long after its split. */
 const NEW_FOR: Micros = 3_000_000;
@@ -47,8 +48,9 @@ export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, 
     world.timeline.splits.filter(({ at }) => now - at < NEW_FOR).map((split) => split.made),
   );
   // Mark hot Regions only under load. PD's threshold is so low that two bank transfers reach it, and the red label would
-  // look like an error.
-  const showsHeat = hasLoad(world) || world.program !== undefined;
+  // look like an error. Requests that are spread evenly would make most Regions red.
+  const isEven = (requestsOf(world)?.choice ?? 'one-account') !== 'one-account';
+  const showsHeat = (hasLoad(world) && !isEven) || world.program !== undefined;
   const remarks = new Map<RegionId, RegionRemark>();
   for (const { region } of Object.values(world.regions)) {
     const { id } = region;

@@ -15,7 +15,7 @@ import type { Size } from '../../components/use-size.ts';
 import { px } from '../../drawing/place.ts';
 import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { ClusterDrawing } from './cluster-drawing.tsx';
-import { cardHolder } from './held-cards.ts';
+import { cardHolder, HOLD_TIMES } from './held-cards.ts';
 import type { PicturePlan } from './layout/layout.ts';
 import type { PictureOptions } from './parts/picture-options.ts';
 import type { OpenColumns, PictureShape } from './parts/picture-shape.ts';
@@ -156,8 +156,8 @@ function PlannedPicture(props: PlannedProps): ReactNode {
     inUse: overview.inUse,
     chosen: attention.keys,
   };
-  const holdsCards = props.isBusy && traffic !== null;
-  const holdCards = useMemo(() => (holdsCards ? cardHolder() : null), [holdsCards]);
+  const holdTime = props.isBusy ? HOLD_TIMES[traffic === null ? 'tiles' : 'rates'] : null;
+  const holdCards = useMemo(() => (holdTime === null ? null : cardHolder(holdTime)), [holdTime]);
   const model = usePacedModel(
     props.isThrottled,
     (world, now) => {
@@ -171,8 +171,8 @@ function PlannedPicture(props: PlannedProps): ReactNode {
       };
       const read = () =>
         cardsOn(topic, world, now, cardsOf(world, now, { ...cardOptions, capacityOf }));
-      if (holdCards !== null) return holdCards(now, overview, [...capacities], read);
-      return favorsLeaders ? withEmphasis(read()) : read();
+      const cards = holdCards?.(now, overview, [...capacities], read) ?? read();
+      return favorsLeaders ? withEmphasis(cards) : cards;
     },
     [
       topic,

@@ -8,7 +8,7 @@ import { cardHolder } from './held-cards.ts';
 
 test('cards are held within a second while their logs grow, unless a role or their room changes', async () => {
   const lab = await labOf();
-  const hold = cardHolder();
+  const hold = cardHolder(1_000_000);
   const heldAfter = async (now: number, cells: number, ...lines: string[]) => {
     await runAll(lab, lines);
     const { world } = lab;
