@@ -7,6 +7,7 @@ import { devices, expect, freshTest, test, type Page } from './support/test.ts';
 import { between, newRng, type Rng } from '../src/base/rng.ts';
 import type { Recording } from '../src/sim/recording.ts';
 import { runSwarmOnce } from '../src/storm/mixed/mixed-storm.ts';
+import { tunedRecording } from '../src/testing/fixtures/tuned-recording.ts';
 import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
 import { openLoom, reload, run, skipPainting, SMALL_WINDOW } from './support/live-page.ts';
 import {
@@ -70,6 +71,8 @@ async function checkInNode(
 
 const GROWTH_RECORDS = ['pd/split-reported', 'raftstore/snapshot-installed', 'pd/operator-ended'];
 
+const TUNED_RECORDS = ['txn/committed', 'node/joined', 'raftstore/region-split'];
+
 const HOSTS = [
   { query: '', is: ['workers', 'indexeddb'] },
   { query: '?host=workers', is: ['workers', 'indexeddb'] },
@@ -87,6 +90,11 @@ const RECORDINGS = [
     name: 'splits, a store joins, another is emptied',
     record: growingRecording,
     holds: GROWTH_RECORDS,
+  },
+  {
+    name: 'Requests run, and every control is tuned',
+    record: tunedRecording,
+    holds: TUNED_RECORDS,
   },
 ];
 

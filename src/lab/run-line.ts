@@ -22,6 +22,9 @@ import { answered, type StartedCall } from './core/waits.ts';
 import type { Allowance } from './commands/allowance.ts';
 import { whyStartForbidden } from './console/forbidden.ts';
 import { advice } from '../projections/topics/wording/advice.ts';
+import { tuneOffer } from '../projections/explanations/actions/tune-offer.ts';
+import type { Mark } from '../sim/mark.ts';
+import type { Tuning } from '../tikv/tuning.ts';
 
 /** Runs one console line (see client/page-api.ts for the result). A line that the challenge forbids has no effect. */
 export const runLine = (lab: LabCore, line: string, allowance?: Allowance): Promise<RunAnswer> =>
@@ -36,6 +39,7 @@ export async function runSetupLine(
   const read = readLine(line, lab.names(), lab.edition);
   if (!read.ok || read.action.type !== 'command') return runLine(lab, line);
   const { command } = read.action;
+  if (command.type === 'tune') return giveTuning(lab, command, isOpening);
   if (!isOpening) return lab.give(command, { mark: { role: 'setup' } });
   const isSample =
     command.type === 'request' &&
@@ -43,6 +47,16 @@ export async function runSetupLine(
     lab.dialect.convertsSamples &&
     !isInTransaction(lab.world, command.client);
   return lab.give(command, { mark: { role: isSample ? 'sample' : 'setup', isOpening } });
+}
+
+/** Gives a scene's `tune` command as setup, after the commands that add the stores that it needs. */
+async function giveTuning(lab: LabCore, tuning: Tuning, isOpening: boolean): Promise<RunAnswer> {
+  const offer = tuneOffer(lab.world, tuning);
+  if (!offer.ok) return lab.refuse('cannot-try', offer.reason);
+  const mark: Mark = { role: 'setup', ...(isOpening && { isOpening }) };
+  let answer: RunAnswer = { ok: true, kind: 'nothing', at: lab.now() };
+  for (const command of offer.commands) if (answer.ok) answer = await lab.give(command, { mark });
+  return answer;
 }
 
 export function beginLine(

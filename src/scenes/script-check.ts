@@ -10,15 +10,26 @@ import { durationOf } from '../lab/syntax/read-duration.ts';
 import { mainText, type LocalizedText } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import { newWorld } from '../projections/state/world.ts';
+import { storeNode } from '../tikv/ids.ts';
 import { LONGEST_WAIT } from './scene-format.ts';
 import { boundNames, textProblem } from './scene-words.ts';
 import { readAhead } from './read-ahead.ts';
 
 /** Returns the store or client that a `join` line adds to the cluster. */
-export const nodesJoinedBy = (line: string): string[] => {
+export const nodeOfJoin = (line: string): string[] => {
   const name = /^\s*join\s+([sc][1-9]\d{0,3})\b/i.exec(line)?.[1];
   return name === undefined ? [] : [name.toLowerCase()];
 };
+
+/** Returns the number that a `tune replicas` line asks for, or 0 for any other line. */
+export const replicasTunedBy = (line: string): number =>
+  Number(/^\s*tune\s+replicas\s+([1-9])\b/i.exec(line)?.[1] ?? 0);
+
+/** Returns the nodes that exist after a line because it adds them, if they were missing. */
+export const nodesJoinedBy = (line: string): string[] => [
+  ...nodeOfJoin(line),
+  ...Array.from({ length: replicasTunedBy(line) }, (_, index) => storeNode(index + 1)),
+];
 
 const WAITS: readonly string[] = ['wait', 'until', 'settle', 'step'];
 
@@ -28,7 +39,7 @@ export class ScriptChecker {
   readonly vocabulary: Vocabulary;
 
   constructor(nodes: readonly string[], functions: Vocabulary['functions'] = {}) {
-    this.nodes = nodes;
+    this.nodes = [...new Set(nodes)];
     const known = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
     this.#names = { ...known.names };
     this.vocabulary = { names: this.#names, functions: { ...known.functions, ...functions } };

@@ -18,7 +18,7 @@ import { ruleLinkProblem } from './rule-link.ts';
 import { namesRead } from './scene-bindings.ts';
 import { refProblem } from './scene-refs.ts';
 import { boundNames, plainText, textSpansOf, textProblem } from './scene-words.ts';
-import { ScriptChecker, nodesJoinedBy } from './script-check.ts';
+import { ScriptChecker, nodeOfJoin, nodesJoinedBy, replicasTunedBy } from './script-check.ts';
 import { VERBS } from '../lab/console/all.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { mainText, type LocalizedText } from '../language/authored.ts';
@@ -26,6 +26,7 @@ import { t } from '../language/translate.ts';
 import { resolveView, type Picture } from '../projections/pictures/views/names.ts';
 import { steerLines } from './steer-lines.ts';
 import { firstOf } from './validate-figures.ts';
+import { parseNodeId } from '../tikv/ids.ts';
 
 type Problem = FieldProblem | null;
 
@@ -118,8 +119,25 @@ function setupProblem(scene: Scene): Problem {
         'A scene with a challenge can have neither `setup` nor `try` lines. Write their commands under `do`.',
       ),
     );
+  if (challenge !== null && addsStoresByTuning(scene))
+    return at(
+      ['challenge'],
+      t(
+        'In a scene with a challenge, `tune replicas` cannot add stores. Add them first, with `join` lines.',
+      ),
+    );
   const check = new ScriptChecker(nodesIn(scene));
   return firstOf(setup, (line, i) => at(['setup', i], check.line(line, true, true)));
+}
+
+/** A challenge begins after one command for each line of the script, so no line may issue several. */
+function addsStoresByTuning({ cluster, script }: Scene): boolean {
+  const lines = script.flatMap((step) => step.do);
+  const isStore = (node: string): boolean => parseNodeId(node)?.kind === 'store';
+  return lines.some((line, i) => {
+    const joined = lines.slice(0, i).flatMap(nodeOfJoin).filter(isStore);
+    return replicasTunedBy(line) > cluster.stores + joined.length;
+  });
 }
 
 function scriptProblem(scene: Scene): Problem {

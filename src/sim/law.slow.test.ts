@@ -5,10 +5,12 @@
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../base/rng.ts';
 import { inCuts, withSaves } from '../testing/harness/drivers/replays.ts';
+import { tunedRecording } from '../testing/fixtures/tuned-recording.ts';
 import type { Command } from './command.ts';
 import { Conductor } from './conductor.ts';
 import { memoryHosts } from './memory-hosts.ts';
 import type { JournalRecord, LoomEvent } from './record.ts';
+import type { Recording } from './recording.ts';
 import { replay } from './replay.ts';
 import { everyNth } from '../testing/harness/whole-matrix.ts';
 
@@ -98,6 +100,17 @@ async function session(seed: number, grows: boolean, events: LoomEvent[]): Promi
   return conductor;
 }
 
+async function expectSameJournal(recording: Recording, hash: string): Promise<void> {
+  const hashes = {
+    again: (await replay(recording, { hosts: memoryHosts() })).hash(),
+    cloned: (await replay(recording, { hosts: memoryHosts({ handling: 'clone' }) })).hash(),
+    frozen: (await replay(recording, { hosts: memoryHosts({ handling: 'freeze' }) })).hash(),
+    cut: await inCuts(recording, recording.seed),
+    saved: await withSaves(recording, recording.seed),
+  };
+  expect(hashes).toEqual({ again: hash, cloned: hash, frozen: hash, cut: hash, saved: hash });
+}
+
 test.each(
   everyNth(3, [
     [1, false],
@@ -116,14 +129,11 @@ test.each(
     const recording = live.recording();
     expect(recording.commands.length).toBeGreaterThan(20);
     expect(live.records).toBeGreaterThan(600);
-    const hashes = {
-      again: (await replay(recording, { hosts: memoryHosts() })).hash(),
-      cloned: (await replay(recording, { hosts: memoryHosts({ handling: 'clone' }) })).hash(),
-      frozen: (await replay(recording, { hosts: memoryHosts({ handling: 'freeze' }) })).hash(),
-      cut: await inCuts(recording, seed),
-      saved: await withSaves(recording, seed),
-    };
-    const hash = live.hash();
-    expect(hashes).toEqual({ again: hash, cloned: hash, frozen: hash, cut: hash, saved: hash });
+    await expectSameJournal(recording, live.hash());
   },
 );
+
+test('a recording with Requests and all of Tune’s controls always gives the same journal', async () => {
+  const { recording, hash } = await tunedRecording(1);
+  await expectSameJournal(recording, hash);
+});

@@ -1,6 +1,6 @@
 // Defines Tune's four controls. Each stands for several settings that must change together on a running cluster.
 
-import { microsOf, type SettingChanges, type Settings } from './config.ts';
+import { microsOf, type SettingChanges, type SettingName, type Settings } from './config.ts';
 
 export const TUNE_CONTROLS = ['replicas', 'delay', 'timeout', 'region-size'] as const;
 
@@ -26,6 +26,13 @@ const LEASE_CHECK = 'raftstore.check-leader-lease-interval';
 
 /** The settings that follow the tick, and that a user may also change one by one. */
 export const LEASE_SETTINGS = [LEASE, LEASE_CHECK] as const;
+
+/** The settings that only Tune can change while a cluster runs, each with the control that does. */
+export const TUNED_ONLY: Partial<Record<SettingName, TuneControl>> = {
+  [TICK]: 'timeout',
+  'network.latency': 'delay',
+  'network.jitter': 'delay',
+};
 
 /** Loom's default ratio of bytes to keys. Ordinary rows are smaller than this, so the key count decides a split. */
 const BYTES_PER_KEY = 128;

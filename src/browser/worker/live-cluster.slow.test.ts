@@ -3,6 +3,7 @@
 import { pageDialect } from '../../lab/dialects/meanings.ts';
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
 import { below, between, newRng, pick, type Rng } from '../../base/rng.ts';
 import type { Command } from '../../sim/command.ts';
 import { imageDigest } from '../../sim/memory-disk.ts';
@@ -261,6 +262,31 @@ test('disks that contradict the history are noticed, and a new history begins fr
   await anew.stop();
   const again = await reopen(next, newEnv());
   expect(again.conductor.now).toBeGreaterThanOrEqual(begins + 400_000);
+});
+
+test('a history that begins from the disks keeps what was tuned', async () => {
+  const at = await newStoredCluster();
+  const live = await startNew(at, { edition: NEWEST_EDITION, seed: 5, cluster }, newEnv());
+  await live.conductor.give({ type: 'tune', control: 'region-size', value: 96 });
+  await live.conductor.give({
+    type: 'config-set',
+    name: 'raftstore.raft-log-gc-count-limit',
+    value: 50,
+  });
+  await live.conductor.give({ type: 'tune', control: 'delay', value: 200_000 });
+  await live.conductor.give({ type: 'tune', control: 'timeout', value: 300_000 });
+  await live.stop();
+  const session = await SessionDb.open(at.entry.id);
+  const stored = must(await session.read(1), 'the stored session');
+  const disks = await disksOf(at, stored, newEnv().locks);
+  const next: StoredCluster = { session, entry: { ...at.entry, generation: 2 } };
+  const anew = await startFromDisks(next, { stored, disks }, newEnv());
+  expect(anew.lab.world.settings).toEqual(live.lab.world.settings);
+  expect(anew.conductor.recording().commands.map(({ command }) => command.type)).toEqual([
+    'tune',
+    'tune',
+  ]);
+  await anew.stop();
 });
 
 test('an opened recording continues on IndexedDB with the same journal', async () => {

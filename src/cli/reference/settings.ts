@@ -3,6 +3,7 @@
 import { changeableSettings } from '../../tikv/changeable-settings.ts';
 import { settingDescription } from '../../projections/topics/cluster/setting-words.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
+import { TUNED_ONLY } from '../../tikv/tuning.ts';
 import {
   blocks,
   bytesText,
@@ -30,8 +31,13 @@ export function settingParts(): ManualParts {
 const row = (name: SettingName): MarkdownRow => [
   `${code(name)}: ${settingDescription(name)}`,
   ...values(SETTINGS[name]),
-  changeableSettings.includes(name) ? 'yes' : 'no',
+  onlineWords(name),
 ];
+
+function onlineWords(name: SettingName): string {
+  if (name in TUNED_ONLY) return `with ${code('tune')}`;
+  return changeableSettings.includes(name) ? 'yes' : 'no';
+}
 
 function values(setting: Setting): MarkdownRow {
   if (setting.unit === 'switch') return [`${setting.teach}`, `${setting.tikv}`, 'true or false'];

@@ -9,6 +9,7 @@ import { SEED_MAX } from '../../sim/recording.ts';
 import { changeableSettings } from '../../tikv/changeable-settings.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
 import { compileWritten, WRITABLE_RULES } from '../../tikv/node/writable-rules.ts';
+import { TUNED_ONLY } from '../../tikv/tuning.ts';
 import { type Args } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
@@ -96,6 +97,15 @@ function config(args: Args): LineAction {
   if (word === 'show') return showConfig(args);
   const place = args.place();
   const name = settingName(args);
+  const control = TUNED_ONLY[name];
+  if (control !== undefined)
+    throw new LineProblem(
+      t('{name} cannot change by itself. Use `tune {control}`, which scales what depends on it.', {
+        name,
+        control,
+      }),
+      place,
+    );
   if (!changeableSettings.includes(name))
     throw new LineProblem(
       t('{name} cannot change while the cluster runs. These settings can: {settings}.', {

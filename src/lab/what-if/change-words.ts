@@ -93,8 +93,11 @@ function actionWords(
   const { isYou } = perspective;
   const step = stepInCommands(mainCommands, mark?.step);
   if (step !== null) return askingWords(step.client, txnStepWords(step), isYou);
-  if (mainCommands.length > 1) return quoted(firstFew(mainCommands, 2, print), isYou);
-  return whatIfWords(command, perspective) ?? quoted(print(command), isYou);
+  // The stores that an action adds for more replicas are not worth naming.
+  const tuning = mainCommands.find(({ type }) => type === 'tune');
+  if (tuning === undefined && mainCommands.length > 1)
+    return quoted(firstFew(mainCommands, 2, print), isYou);
+  return whatIfWords(tuning ?? command, perspective) ?? quoted(print(command), isYou);
 }
 
 const quoted = (line: string, isYou: boolean): WhatIfWords => ({

@@ -1,6 +1,7 @@
-// Runs short storms (randomized fault runs) with the `generic` and `splits` profiles.
+// Runs short storms (randomized fault runs) with the `generic`, `splits` and `tuning` profiles.
 
 import { expect, test } from 'vitest';
+import { tunedBy } from '../../projections/topics/tune/tuning.ts';
 import { runStorm } from './kinds.ts';
 
 // Samples two of the 64 configurations. `npm run storm -- --profile generic` tries them all.
@@ -23,4 +24,16 @@ test('a cluster that splits under faults ends up balanced, with every acknowledg
   expect(counts.ok).toBeGreaterThan(50);
   expect(counts.regions).toBeGreaterThan(15);
   expect(Math.min(counts.kills, counts.leaderMoves, counts.regionMoves)).toBeGreaterThan(0);
+});
+
+test('Requests and random tuning keep every safety check and the total, and replay exactly', async () => {
+  const { breaches, counts, recording } = await runStorm({
+    seed: 2,
+    profile: 'tuning',
+    seconds: 12,
+  });
+  expect(breaches).toEqual([]);
+  expect(counts.ok).toBeGreaterThan(20);
+  const controls = recording.commands.flatMap(({ command }) => tunedBy(command)?.control ?? []);
+  expect(new Set(controls).size).toBeGreaterThan(2);
 });

@@ -175,8 +175,14 @@ function actionText(
   const campaignCount = commands.filter(({ command }) => command.type === 'campaign').length;
   const addsStore = ({ command }: ActionCommand) =>
     command.type === 'join' && command.node.startsWith('s');
-  if (commands.length > 1 && commands.every(addsStore))
-    return t('{actor} added {number} stores.', { actor, number: counted(commands.length) });
+  const added = commands.filter(addsStore).length;
+  if (added > 1) {
+    const others = commands.filter((each) => !addsStore(each));
+    return paragraph([
+      t('{actor} added {number} stores.', { actor, number: counted(added) }),
+      others.length === 0 ? null : actionText(others, perspective, txn),
+    ]);
+  }
   const sentenceOf = ({ command, item }: ActionCommand): string => {
     // Name the client for these requests, because their wording refers to that client's own transaction.
     if (

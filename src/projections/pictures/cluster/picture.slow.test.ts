@@ -29,6 +29,7 @@ const KINDS = [
   'garbage',
   'swarm',
   'liars',
+  'tuning',
 ] as const;
 
 function runKind(
@@ -37,7 +38,12 @@ function runKind(
 ): Promise<StormResult> {
   if (kind === 'swarm') return runSwarmOnce(seed, []);
   if (kind === 'recovery') return runLostMajority({ seed, isRunOnce: true });
-  return runToViolation({ seed, profile: kind, seconds: kind === 'splits' ? 10 : 30, stores: 4 });
+  return runToViolation({
+    seed,
+    profile: kind,
+    seconds: kind === 'splits' || kind === 'tuning' ? 10 : 30,
+    stores: 4,
+  });
 }
 
 const count = process.env['LOOM_STORMS'];
@@ -54,6 +60,8 @@ if (count === undefined) storms.push(['liars', 71399]);
 if (count === undefined) storms.push(['recovery', 8305]);
 // With this seed, a recovery loses the deletion of a key that never had a value.
 if (count === undefined) storms.push(['recovery', 4405]);
+// Here the election timeout changes while timers and leases run.
+if (count === undefined) storms.push(['tuning', 2]);
 const totals: Record<string, number> = {};
 
 /**

@@ -9,6 +9,8 @@ import { settingsInUse } from '../../../projections/state/pd.ts';
 import { changeableSettings } from '../../../tikv/changeable-settings.ts';
 import { settingDescription } from '../../../projections/topics/cluster/setting-words.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../../tikv/config.ts';
+import { tuneName } from '../../../projections/topics/tune/tuning.ts';
+import { TUNED_ONLY } from '../../../tikv/tuning.ts';
 import { useModel, useSession } from '../../state/cluster/live.ts';
 import { issueLogged } from '../../actions/tools.ts';
 
@@ -59,6 +61,13 @@ function valueWords(setting: Setting, value: number | boolean): string {
   return unit === '' ? commas(value) : `${commas(value)}\u00a0${unit}`;
 }
 
+function whyFixed(name: SettingName): string {
+  const control = TUNED_ONLY[name];
+  return control === undefined
+    ? t('It cannot change while the cluster runs.')
+    : t('To change it, use “{control}” under Tune.', { control: tuneName(control) });
+}
+
 function SettingRow({ name }: { name: SettingName }) {
   const setting: Setting = SETTINGS[name];
   const value = useModel((world) => settingsInUse(world)[name], [name]);
@@ -80,7 +89,7 @@ function SettingRow({ name }: { name: SettingName }) {
       {changeableSettings.includes(name) ? (
         <SettingForm key={String(value)} name={name} value={value} />
       ) : (
-        <p className="setting-fixed" title={t('It cannot change while the cluster runs.')}>
+        <p className="setting-fixed" title={whyFixed(name)}>
           {valueWords(setting, value)}
         </p>
       )}

@@ -5,6 +5,8 @@ import { t } from '../../../language/translate.ts';
 import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
 import { storesOf } from '../../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { printTuning } from '../../../lab/commands/settings.ts';
+import { TUNE_CONTROLS, TUNE_VALUES } from '../../../projections/topics/tune/tuning.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 
@@ -45,6 +47,15 @@ const GROUPS: Readonly<Record<string, Group>> = {
       'config set max-merge-region-keys 4',
       'config set merge-schedule-limit 16',
       'config set split-merge-interval 1s',
+    ],
+  },
+  tune: {
+    purpose: () => t('Tune the cluster'),
+    lines: () => [
+      'tune',
+      ...TUNE_CONTROLS.flatMap((control) =>
+        TUNE_VALUES[control].map((value) => printTuning({ control, value })),
+      ),
     ],
   },
   unsafe: {
