@@ -223,8 +223,10 @@ test.each<[string, RegExp, string[]?, Partial<ClusterConfig>?]>([
 
 test('a size that would make hundreds of Regions is refused', async () => {
   const lab = await labAfter([], TRAFFIC_CLUSTER);
-  const pairs = Array.from({ length: 900 }, (_, i): [string, string] => [`key${i}`, 'v']);
-  await lab.give({ type: 'request', client: 'c1', request: { type: 'batch-put', pairs } });
+  for (let batch = 0; batch < 14; batch++) {
+    const pairs = Array.from({ length: 64 }, (_, i): [string, string] => [`k${batch}-${i}`, 'v']);
+    await lab.give({ type: 'request', client: 'c1', request: { type: 'batch-put', pairs } });
+  }
   await runAll(lab, ['wait 4s']);
   expect(await lab.run('tune region-size 6')).toMatchObject({
     reason: expect.stringMatching(/Tune stops at 200/),
@@ -269,18 +271,18 @@ const CHALLENGE = `challenge:
   solution: [[tune timeout 40ms, wait 1s]]
 `;
 
-async function findingsOf(text: string): Promise<unknown> {
+async function problemsOf(text: string): Promise<unknown> {
   const read = readSceneText(text);
-  return read.ok ? checkScene(read.scene) : read.reason;
+  return read.ok ? (await checkScene(read.scene)).filter(({ ok }) => !ok) : read.reason;
 }
 
 test('a lesson can tune in its setup, with a button, and in its challenge', async () => {
-  expect(await findingsOf(LESSON)).toEqual([]);
+  expect(await problemsOf(LESSON)).toEqual([]);
   const challenge = LESSON.replace('setup: [wait 2s, tune replicas 1], ', '') + CHALLENGE;
-  expect(await findingsOf(challenge)).toMatch(/Add them first, with `join` lines/);
+  expect(await problemsOf(challenge)).toMatch(/Add them first, with `join` lines/);
   const joined = challenge.replace(
     'do: tune replicas 5',
     'do: [join s4, join s5, tune replicas 5]',
   );
-  expect(await findingsOf(joined)).toEqual([]);
+  expect(await problemsOf(joined)).toEqual([]);
 });
