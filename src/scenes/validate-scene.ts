@@ -104,7 +104,8 @@ function steerProblem(scene: Scene): Problem {
   );
 }
 
-const isTry = (line: string): boolean => /^\s*(?:c\d+\s*:\s*)?try\b/i.test(line);
+/** Whether a line is planned when it runs, so that it may start clients and issue several commands. */
+const isTry = (line: string): boolean => /^\s*(?:c\d+\s*:\s*)?(?:try|requests)\b/i.test(line);
 
 function setupProblem(scene: Scene): Problem {
   const { setup = [], script, challenge } = scene;

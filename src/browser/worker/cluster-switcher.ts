@@ -375,6 +375,8 @@ export class ClusterSwitcher {
           await this.#cluster.reopen(entry, databases, freshStart);
         if (entry.isTraffic || entry.resumesTraffic)
           await (await import('./choose-traffic.ts')).restartTraffic(this.#cluster, entry);
+        if (this.#cluster.running?.lab.world.traffic.lastRequests)
+          await (await import('./resume-requests.ts')).resumeRequests(this.#cluster);
         this.#cluster.left.delete(entry.id);
       });
     } catch (error) {

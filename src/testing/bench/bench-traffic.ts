@@ -1,9 +1,10 @@
 // Benchmarks the Traffic view with six stores: speed and responsiveness at the highest rate, then memory, reloading and
-// rewinding after minutes of traffic.
+// rewinding after minutes of traffic. It is also the yardstick for Requests.
 
 import type { Browser, Page } from 'playwright';
 import { assert } from '../../base/assert.ts';
 import { below, newRng } from '../../base/rng.ts';
+import { REQUESTS_CHOICES } from '../../projections/topics/requests/requests.ts';
 import { processorSeconds } from './bench-laptop.ts';
 import { heapsOf } from './bench-load.ts';
 import { inBrowser, PAGE_ADDRESS } from './bench-page.ts';
@@ -30,6 +31,25 @@ export const measureTrafficPage = (): Promise<Measurement[]> =>
     return figures;
   });
 
+/** Compares the top rate of Requests, once its Regions have leveled off, with Traffic at 100 a second, in turns. */
+export const measureRequests = (rounds: number): Promise<Measurement[]> =>
+  inBrowser(async (browser) => {
+    const figures: Measurement[] = [];
+    for (let round = 0; round < rounds; round++)
+      for (const name of ['traffic', ...REQUESTS_CHOICES]) {
+        const page = await (name === 'traffic'
+          ? openSixStorePage(browser, '100/s')
+          : openRequestsPage(browser, name));
+        figures.push(...withPrefix(name, await watch(browser, page, SECONDS)));
+        await page.close();
+      }
+    const valuesOf = (name: string): number[] =>
+      figures.flatMap((each) => (each.name === name ? each.value : []));
+    return figures
+      .slice(0, figures.length / rounds)
+      .map((first) => ({ ...first, value: percentile(valuesOf(first.name), 50) }));
+  });
+
 async function run(page: Page, ...lines: string[]): Promise<void> {
   for (const line of lines) {
     const answer = await page.evaluate((it) => window.lab.run(it), line);
@@ -39,18 +59,30 @@ async function run(page: Page, ...lines: string[]): Promise<void> {
 
 const now = (page: Page): Promise<number> => page.evaluate(() => window.lab.now());
 
-async function openSixStorePage(browser: Browser, load: string): Promise<Page> {
+async function openPage(browser: Browser, query: string, lines: readonly string[]): Promise<Page> {
   const page = await browser.newPage({
     viewport: { width: 1440, height: 800 },
     serviceWorkers: 'block',
   });
   page.setDefaultTimeout(120_000);
-  await page.goto(`${PAGE_ADDRESS}?traffic&seed=7`);
+  await page.goto(`${PAGE_ADDRESS}?${query}&seed=7`);
   await page.locator(CONTROLS).waitFor();
-  await run(page, 'stop', ...SCALE_OUT, `load traffic ${load}`, 'wait 25s', 'run');
+  await run(page, 'stop', ...lines, 'run');
   await page.waitForTimeout(5000);
   return page;
 }
+
+const openSixStorePage = (browser: Browser, load: string): Promise<Page> =>
+  openPage(browser, 'traffic', [...SCALE_OUT, `load traffic ${load}`, 'wait 25s']);
+
+const openRequestsPage = (browser: Browser, choice: string): Promise<Page> =>
+  openPage(browser, 'bench', [
+    'wait 3s',
+    'try store',
+    `requests ${choice} 5/s`,
+    'wait 45s',
+    'speed 1s',
+  ]);
 
 /** Measures speed and CPU cost over this many virtual seconds. */
 async function watch(browser: Browser, page: Page, seconds: number): Promise<Measurement[]> {

@@ -12,7 +12,7 @@ import { measureLoad, measureMemory } from './bench-load.ts';
 import { measureFirstScreen } from './bench-first-screen.ts';
 import { measureHistories, measureHistoriesInPage } from './bench-histories.ts';
 import { measureMvcc } from './bench-mvcc.ts';
-import { measureTrafficPage } from './bench-traffic.ts';
+import { measureRequests, measureTrafficPage } from './bench-traffic.ts';
 import { measureTxn } from './bench-txn.ts';
 import { measurePage, measureReload, measureFrames } from './bench-page.ts';
 import { measureOverload } from './bench-overload.ts';
@@ -39,6 +39,7 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Measurement[]>>
   load: measureLoad,
   memory: measureMemory,
   traffic: measureTrafficPage,
+  requests: measureRequests,
   steps: measureSteps,
   table: measureStepFrames,
   schedules: measureSchedules,

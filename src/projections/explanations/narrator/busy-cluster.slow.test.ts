@@ -10,7 +10,7 @@ const hearFor = ({ hear, lab }: NarrationListener, seconds: number, ...lines: st
 test('the headline reports splits and moves, and never slows down for them', async () => {
   const cluster = await listener(1);
   const heard = await hearFor(cluster, 20, 'try store', 'requests transfers 5/s');
-  expect(heard[0]?.what).toBe('c2, c3 and c4 move money.');
+  expect(heard[0]?.what).toBe('Three clients move money.');
   expect(heard.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['split', 'moving']));
   expect(heard.filter(({ pace }) => pace !== 'rest')).toEqual([]);
   expect(heard.length).toBeLessThan(16);

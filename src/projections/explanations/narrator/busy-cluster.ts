@@ -5,7 +5,7 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import { newestItem } from '../../state/activity.ts';
-import { nodeNames, shown } from '../../state/format.ts';
+import { capital, counted, shown } from '../../state/format.ts';
 import type { OperatorState } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
@@ -135,11 +135,14 @@ function narrateRequests(world: World, requests: Requests): Narration {
 }
 
 function requestsWords(world: World, { choice, clients, load }: Requests): Wording {
-  const subject = { clients: nodeNames(clients), count: clients.length };
+  const subject = { number: capital(counted(clients.length)), count: clients.length };
   switch (choice) {
     case 'keys':
       return {
-        what: t('{clients} {count, plural, one {writes} other {write}} key after key.', subject),
+        what: t(
+          '{count, plural, one {A client writes} other {{number} clients write}} key after key.',
+          subject,
+        ),
         then:
           mapRegions(world).length === 1
             ? t('The Region fills up. When it is full, it splits by itself.')
@@ -149,7 +152,10 @@ function requestsWords(world: World, { choice, clients, load }: Requests): Wordi
       };
     case 'transfers':
       return {
-        what: t('{clients} {count, plural, one {moves} other {move}} money.', subject),
+        what: t(
+          '{count, plural, one {A client moves} other {{number} clients move}} money.',
+          subject,
+        ),
         then: isSound(world)
           ? t(
               'A transfer locks two accounts, and then commits both or neither. So the total stays the same.',
