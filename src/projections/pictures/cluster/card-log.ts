@@ -6,13 +6,15 @@ import type { LogEntry, Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { entryState, lastIndexOf, type EntryState } from '../../topics/raft/entry-state.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
-import { entryLabel, shortEntryLabel } from './entry-label.ts';
+import { entryLabel, entryLines, shortEntryLabel } from './entry-label.ts';
 import { overrules } from './write-outcome.ts';
 
 export interface LogCell {
   readonly index: number;
   readonly state: EntryState;
   readonly label: string;
+  /** The label in one or two lines, for a tall cell. */
+  readonly lines?: readonly string[];
   readonly shortLabel?: string | undefined;
   /** The entry's term. It is omitted if the replica does not have the entry. */
   readonly term?: number;
@@ -63,6 +65,7 @@ export function cardLog(
       state,
       term,
       label: entryLabel(content),
+      lines: entryLines(content),
       shortLabel: shortEntryLabel(content),
       isDoomed: index > replica.commit && group.some((other) => overrules(other, entry)),
       ...(content.type === 'empty' && { beginsTerm: true }),

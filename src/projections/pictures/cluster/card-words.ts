@@ -97,12 +97,15 @@ export function notesOf(
 /** A store that is down has only the term and the entries that are on its disk. */
 export function numbersOf({ term, commit, log, disk }: Replica, isUp: boolean): string[] {
   if (!isUp)
-    return [t('log to {index}', { index: disk.lastIndex }), t('term {term}', { term: disk.term })];
+    return [
+      t('log ends at {index}', { index: disk.lastIndex }),
+      t('term {term}', { term: disk.term }),
+    ];
   const { firstIndex: first, lastIndex: index } = log;
   const isCompacted = first > RAFT_INIT_LOG_INDEX + 1 && first <= index;
   return [
     t('term {term}', { term }),
-    isCompacted ? t('log {first}–{index}', { first, index }) : t('log to {index}', { index }),
+    isCompacted ? t('log {first}–{index}', { first, index }) : t('log ends at {index}', { index }),
     t('commit {index}', { index: commit }),
   ];
 }

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { firstVisit } from '../../../testing/harness/drivers/new-user.ts';
 import { leaderOf, replicasOf } from '../../topics/cluster/selectors.ts';
-import { entryLabel } from './entry-label.ts';
+import { entryLabel, entryLines } from './entry-label.ts';
 import { messageStyle } from './message-style.ts';
 import { replicaKey } from './replica-keys.ts';
 
@@ -37,4 +37,10 @@ test('a store that catches up after the commit labels the entry as the others do
   const write = ['begin 1pc', 'put ann 55', 'commit', 'wait 1s'];
   await runAll(lab, [`kill ${behind}`, ...write, `restart ${behind}`, 'wait 2s']);
   expect(entryLabel(lab.world.replicas[behind]![1]!.log.entries.at(-1)!.content)).toBe('ann = 55');
+});
+
+test('a key with a space stays in one line of a tall cell', () => {
+  const [key, value] = entryLines({ type: 'put', key: 'a b', value: '5' });
+  expect(key).toContain('a b');
+  expect(value).toBe('= 5');
 });

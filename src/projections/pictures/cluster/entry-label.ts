@@ -79,6 +79,34 @@ export const labeledContent = (content: LoggedContent): EntryContent =>
 export const entryLabel = (content: LoggedContent, maxLength: number = MAX_KEY): string =>
   byType(LABELS, labeledContent(content), maxLength);
 
+const deleting = (what: string): string[] => [t('delete (context: a log entry)'), what];
+
+const ADMIN_LINES: Readonly<Record<string, () => string[]>> = {
+  'change-peer': () => [t('change (context: members)'), t('members (context: a log entry)')],
+  'compact-log': () => [t('compact (context: a log entry)'), t('the log (context: compact)')],
+};
+
+const LINES: ByType<EntryContent, string[] | undefined> = {
+  empty: () => undefined,
+  put: ({ key, value }) => [clipBytes(key), `= ${clipBytes(value)}`],
+  delete: ({ key }) => deleting(clipBytes(key)),
+  cas: ({ key }) => [t('swap (context: a log entry)'), clipBytes(key)],
+  batch: ({ writes }) =>
+    writes.every(([, value]) => value === null)
+      ? deleting(keysLabel(writes.map(([key]) => key)))
+      : undefined,
+  'delete-range': () => deleting(t('a range (context: delete)')),
+  txn: ({ does, keys }) =>
+    does === 'collect'
+      ? [t('collect (context: garbage)'), t('garbage (context: collect)')]
+      : [TXN_STEPS[does](), keysLabel(keys)],
+  admin: ({ command }) => ADMIN_LINES[command]?.(),
+};
+
+/** An entry's label for a tall cell. Its first line, which is its verb or its key, can stand for the whole. */
+export const entryLines = (content: LoggedContent): string[] =>
+  byType(LINES, labeledContent(content)) ?? [entryLabel(content)];
+
 const SHORT_LABELS: Readonly<Record<string, () => string>> = {
   'change-peer': () => t('members (context: a log entry)'),
   'compact-log': () => t('compact (context: a log entry)'),

@@ -19,9 +19,9 @@ test('describes each store, a client’s request, a cut link and a partition', a
   ]);
   await runAll(lab, ['heal', 'kill s1']);
   expect(storeLines(world, overview(), 1)).toEqual([
-    'S1, down, on disk, log to 7, term 6',
-    'S2, follower, term 6, log to 7, commit 7',
-    'S3, leader, term 6, log to 7, commit 7',
+    'S1, down, on disk, log ends at 7, term 6',
+    'S2, follower, term 6, log ends at 7, commit 7',
+    'S3, leader, term 6, log ends at 7, commit 7',
   ]);
 });
 

@@ -8,7 +8,7 @@ import type { World } from '../../state/world.ts';
 import { cardsOf, timeLeft, type CardModel } from './cards.ts';
 import type { Overview } from './overview.ts';
 
-/** Returns one line per store that describes its replica of a Region, such as `S3, leader, term 6, log to 9, commit 9`. */
+/** Returns one line per store that describes its replica of a Region, such as `S3, leader, term 6, log ends at 9, commit 9`. */
 export function storeLines(world: World, { heads }: Overview, region: RegionId): string[] {
   const { cards } = cardsOf(world, world.at, {
     capacityOf: (range) => (range.region === region ? { tiles: 0, cells: 0 } : null),

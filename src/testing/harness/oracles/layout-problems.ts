@@ -88,12 +88,12 @@ function gridProblems(drawn: DrawnCluster): string[] {
   const insides = cards.flatMap((card) => {
     const id = idOf.card(card);
     const box = boxes.get(id)!;
-    const { x, disc, log, cellWidth } = logSpaceOf(layout, card);
+    const { x, roleIn, disc, log, cellWidth } = logSpaceOf(layout, card);
     const cells = { ...log, x: x + log.x, y: box.y + log.y, width: card.log.length * cellWidth };
     const own = card.parts.map(({ range }) => boxes.get(idOf.column(range))!);
     const right = own.at(-1)!.x + own.at(-1)!.width;
     const parts: Named[] = [
-      ...(disc.width > 0
+      ...(roleIn === 'disc'
         ? [[`the disc of ${id}`, { ...disc, x: x + disc.x, y: box.y + disc.y }] as const]
         : []),
       ...(log.width > 0 && cells.width > 0 ? [[`the log of ${id}`, cells] as const] : []),

@@ -83,7 +83,7 @@ test('a candidate shows each voter’s answer, and a store that is far behind sa
 
   await page.run('kill s5', ...[1, 2, 3, 4, 5, 6, 7].flatMap((n) => [`put ann ${n}`, 'wait 1s']));
   expect(page.texts('[data-cell="s5 1"] .log-end')).toEqual([
-    expect.stringMatching(/^log to \d+$/),
+    expect.stringMatching(/^log ends at \d+$/),
   ]);
 
   await page.run('kill s1', 'kill s2', 'wait 5s');
@@ -106,7 +106,7 @@ test('a leader’s arc selects its link and shows a cut, and a new learner names
   await page.run("wait until {messages().some(m => m.kind == 'snapshot')}");
   await glide(page);
   expect(page.texts('[data-cell="s4 1"] .replica-empty')).toEqual([
-    expect.stringContaining('waits for S1’s snapshot'),
+    expect.stringContaining('waiting for S1’s snapshot'),
   ]);
 });
 

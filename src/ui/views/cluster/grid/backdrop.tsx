@@ -3,23 +3,21 @@
 import type { ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import { boxIn, idOf, isNarrow } from '../layout/layout.ts';
+import { boxIn, idOf } from '../layout/layout.ts';
 import { styleOf } from '../parts/place.ts';
 import type { ShapeProps } from '../parts/picture-shape.ts';
 import { cardSpace } from './card-space.ts';
-import { COLUMN_HEAD, NAME_WIDTH } from './grid-layout.ts';
+import { hasYetToSplit } from './grid-cards.ts';
+import { barStart, COLUMN_HEAD, NAME_WIDTH } from './grid-layout.ts';
 
-export function ColumnBands({
-  layout: { plan, boxes, cards },
-  remarks,
-  opening,
-}: ShapeProps): ReactNode {
+export function ColumnBands({ layout, remarks, opening }: ShapeProps): ReactNode {
+  const { plan, boxes, cards } = layout;
   const isAlone = plan.ranges.length === 1;
   return plan.ranges.map(({ region, startKey, space: keySpace }, i) => {
     const { kind, tone } = remarks[region] ?? {};
     // A tint behind half of a card that has yet to split would hide that it is one card.
     const isSpanned = cards.some(
-      (it) => it.status !== 'down' && it.startKey === startKey && it.region !== region,
+      (it) => it.status !== 'down' && it.startKey === startKey && hasYetToSplit(layout, it),
     );
     const isNews = tone === 'fault' || tone === 'election' || kind === 'moving';
     const isTinted = !isAlone && !isSpanned && isNews;
@@ -86,7 +84,7 @@ export function MarksKey({
         !overview.traffic && spaces.length > 0 && item('timer', t('election timer')),
         spaces.some(({ log }) => log.width > 0) && item('commit', t('committed')),
       ];
-  const left = hasBars ? (isNarrow(plan.width) ? 8 : NAME_WIDTH.beforeBar) : 0;
+  const left = hasBars ? barStart(plan) : 0;
   return (
     <p
       className="marks-key"

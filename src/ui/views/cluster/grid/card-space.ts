@@ -39,6 +39,8 @@ export interface CardSpace extends Size {
   readonly gutter: number;
   /** The x coordinate at which clients' lines come down to the column's cards, in the picture. */
   readonly drop: number;
+  /** What shows the role: the disc, a line of its own, or else the note. */
+  readonly roleIn: 'disc' | 'line' | 'note';
   /** The area around the disc, which has the role's color. */
   readonly head: Size;
   readonly disc: Box;
@@ -52,7 +54,11 @@ export interface CardSpace extends Size {
   readonly lines: number;
 }
 
-type Inside = Omit<CardSpace, keyof Size | 'size' | 'x' | 'gutter' | 'drop' | 'perLine' | 'lines'>;
+type Inside = Pick<
+  CardSpace,
+  'head' | 'disc' | 'log' | 'cellWidth' | 'isLogNamed' | 'note' | 'data'
+> &
+  Partial<Pick<CardSpace, 'roleIn'>>;
 
 const discIn = (width: number, y: number, size: number): Box => ({
   x: (width - size) / 2,
@@ -102,6 +108,7 @@ function withRate({ width, height }: Size): Inside {
   const isTall = height >= 60;
   const y = height / 2 - 5;
   return {
+    roleIn: isTall ? 'line' : 'note',
     head: { width, height: isTall ? y : 0 },
     disc: { x: width - 14, y: 0, width: 0, height },
     log: isTall ? { ...body, y: y + 1, height: 10 } : NOWHERE,
@@ -282,6 +289,7 @@ export function cardSpace(plan: PicturePlan, startKey: Bytes): CardSpace {
   const { data } = inside;
   const lineHeight = plan.topic === 'sizes' ? SMALL_TILE.height : plan.favorsKeys ? 68 : 45;
   return {
+    roleIn: 'disc',
     ...inside,
     size,
     x,

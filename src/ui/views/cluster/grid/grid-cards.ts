@@ -45,3 +45,7 @@ export function layOutGrid(plan: PicturePlan, { ranges, cards }: RangeCards): La
   }
   return { plan, ranges, cards, boxes };
 }
+
+/** Whether a card's first column already belongs to another Region. */
+export const hasYetToSplit = ({ plan }: Layout, { startKey, region }: CardModel): boolean =>
+  plan.ranges.some((it) => it.startKey === startKey && it.region !== region);

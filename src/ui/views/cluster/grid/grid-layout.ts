@@ -99,6 +99,10 @@ const headWithQueue = (width: number): number =>
     ? NAME_WIDTH.phone + QUEUE_ON_PHONE
     : NAME_WIDTH.beforeBar + Math.round(clamp(160, width * 0.18, 260));
 
+/** Where a store's processor bar begins, from the left edge of its row. */
+export const barStart = ({ width }: PicturePlan): number =>
+  isNarrow(width) ? 8 : NAME_WIDTH.beforeBar;
+
 /** Where a store's queue begins, from the left edge of its row. */
 export const queueStart = ({ width, storeHead }: PicturePlan): number =>
   isNarrow(width) ? NAME_WIDTH.phone : storeHead - 0.38 * (storeHead - NAME_WIDTH.beforeBar);

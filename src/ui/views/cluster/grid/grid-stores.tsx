@@ -19,7 +19,7 @@ import { ColumnBands, MarksKey } from './backdrop.tsx';
 import { Callouts, lockedIn } from './callouts.tsx';
 import { capacityIn, cardSpace } from './card-space.ts';
 import { ColumnHead } from './column-head.tsx';
-import { layOutGrid, logSpaceOf } from './grid-cards.ts';
+import { hasYetToSplit, layOutGrid, logSpaceOf } from './grid-cards.ts';
 import { gridLines } from './grid-lines.ts';
 import { gridRoutes } from './grid-routes.ts';
 import { ReplicaCard } from './replica-card.tsx';
@@ -70,9 +70,7 @@ function GridStores(props: ShapeProps): ReactNode {
       space={cardSpace(plan, card.startKey)}
       logSpace={logSpaceOf(layout, card)}
       borders={card.parts.slice(1).map(({ range }) => borderX(plan, range))}
-      hasYetToSplit={ranges.some(
-        (it) => it.startKey === card.startKey && it.region !== card.region,
-      )}
+      hasYetToSplit={hasYetToSplit(layout, card)}
       moveWords={options.isBare ? null : moveWordsOf(overview, card)}
       isSelected={ranges.length > 1 && card.store === selectedStore && card.region === focus}
       selectedIndex={selection?.type === 'entry' && card.region === focus ? selection.index : null}

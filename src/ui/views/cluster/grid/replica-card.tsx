@@ -90,8 +90,8 @@ const awaitedWordings = ({ awaits }: CardProps['card']): string[] =>
   awaits === null
     ? []
     : [
-        t('no data yet: waits for {store}’s snapshot', { store: nodeName(awaits) }),
-        t('waits for {store}’s snapshot', { store: nodeName(awaits) }),
+        t('no data yet: waiting for {store}’s snapshot', { store: nodeName(awaits) }),
+        t('waiting for {store}’s snapshot', { store: nodeName(awaits) }),
       ];
 
 /** A card that has not split yet has its disc in its own Region's column, in line with that Region's other replicas. */
@@ -123,19 +123,18 @@ function notePlace(props: Props): CardSpace['note'] {
 /** The disc, whose rim is the election timer. It shows the term if there is room, and otherwise a sign for the role. */
 function Role({ card, box, space, isPlain, hasTimer, hasNumbers }: Props): ReactNode {
   const { store, region, status, term, behind, lockedKeys } = card;
-  const { head, disc, size } = space;
+  const { roleIn, head, disc, size } = space;
   const showsTerm = !isPlain && status !== 'empty' && size !== 'marks' && size !== 'disc';
   const sign = status === 'leader' ? '★' : asksForVotes(status) ? '?' : '';
   const hasWord =
     size !== 'disc' && size !== 'marks' && head.height - disc.height >= 28 && head.width > 64;
-  const word = fitted(roleWordings(card), [12, 14], head.width - (disc.width > 0 ? 4 : 14));
-  if (disc.width === 0)
+  const word = fitted(roleWordings(card), [12, 14], head.width - (roleIn === 'disc' ? 4 : 14));
+  if (roleIn === 'note') return null;
+  if (roleIn === 'line')
     return (
-      head.height > 0 && (
-        <span className="role-line" style={{ top: head.height - 20, fontSize: word.size }}>
-          {word.text}
-        </span>
-      )
+      <span className="role-line" style={{ top: head.height - 20, fontSize: word.size }}>
+        {word.text}
+      </span>
     );
   return (
     <div className="replica-role" style={{ ...head, left: space.x - box.x }}>

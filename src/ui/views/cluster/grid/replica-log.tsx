@@ -23,18 +23,19 @@ interface Props {
   readonly labelsCommit: boolean;
 }
 
+/** The alternatives for one line of a cell, from longest to shortest. */
+type Wordings = readonly string[];
+
 function linesOf(
-  { state, label, shortLabel, term = 0, beginsTerm, isDisputed }: Cell,
+  { state, label, lines = [], shortLabel, term = 0, beginsTerm, isDisputed }: Cell,
   isTall: boolean,
-): string[] {
-  if (state === 'compacted') return [t('compacted')];
-  const termWords = t('term {term}', { term });
-  if (beginsTerm) return isTall ? [termWords, t('begins (context: a term)')] : [termWords];
-  if (isDisputed) return isTall ? [label, termWords] : [termWords];
-  const space = label.indexOf(' ');
-  return isTall && space > 0
-    ? [label.slice(0, space), label.slice(space + 1)]
-    : [shortLabel ?? label];
+): Wordings[] {
+  if (state === 'compacted') return [[t('compacted')]];
+  const termLine = [t('term {term}', { term })];
+  if (beginsTerm) return isTall ? [termLine, [t('begins (context: a term)')]] : [termLine];
+  const oneLine = [shortLabel ?? label, ...lines.slice(0, 1)];
+  if (isDisputed) return isTall ? [oneLine, termLine] : [termLine];
+  return isTall ? lines.map((line) => [line]) : [oneLine];
 }
 
 const cellWords = ({ index, label, term, state, isDoomed }: Cell): string =>
@@ -105,7 +106,7 @@ export function ReplicaLog(props: Props): ReactNode {
         );
       })}
       {held === 0 && isNamed && (
-        <span className="log-end">{t('log to {index}', { index: card.lastIndex })}</span>
+        <span className="log-end">{t('log ends at {index}', { index: card.lastIndex })}</span>
       )}
       {committed >= 0 && held > 0 && (
         <i className="commit-line" style={{ left: committed * cellWidth }} data-mark="commit-line">
@@ -116,10 +117,8 @@ export function ReplicaLog(props: Props): ReactNode {
   );
 }
 
-const CellLines = ({ lines, width }: { lines: readonly string[]; width: number }): ReactNode =>
-  lines.map((line, i) => {
-    // A label in one line falls back to its first word, which is its verb or its key.
-    const wordings = lines.length === 1 ? [line, ...line.split(' ', 1)] : [line];
+const CellLines = ({ lines, width }: { lines: readonly Wordings[]; width: number }): ReactNode =>
+  lines.map((wordings, i) => {
     const { text, size } = fitted(wordings, [12, 14], width);
     return (
       <span key={i} style={{ fontSize: size }}>

@@ -35,11 +35,10 @@ interface Props extends CardProps {
   readonly moveWords: string | null;
 }
 
-function noteOf({ card, space: { note, data, size, head, disc }, moveWords }: Props): Note | null {
+function noteOf({ card, space: { note, data, size, roleIn }, moveWords }: Props): Note | null {
   const { notes, gap, status, lockedKeys, rates = [], amount, behind } = card;
   const role = roleWordings(card);
   const isCaption = note.kind === 'caption';
-  const hasRoleLine = disc.width === 0 && head.height > 0;
   if (moveWords !== null && !asksForVotes(status) && status !== 'down')
     return {
       wordings: [moveWords, ...notes.slice(0, 1), ...role, ''],
@@ -73,7 +72,7 @@ function noteOf({ card, space: { note, data, size, head, disc }, moveWords }: Pr
     };
   // A card without a disc or a line for its role names it here. A follower's rate of copies gives way to it.
   const served = rates.at(-1);
-  if (head.height === 0 && status !== 'down' && rates.length > 0)
+  if (roleIn === 'note' && status !== 'down' && rates.length > 0)
     return {
       wordings: served ? [`${card.role} · ${served}`, ...rates] : role,
       kind: 'rate',
@@ -90,7 +89,7 @@ function noteOf({ card, space: { note, data, size, head, disc }, moveWords }: Pr
   if (size === 'marks' && card.parts.some(({ tiles }) => tiles.some(({ check }) => check)))
     return null;
   // The disc shows the role too, so its word is left out rather than cut.
-  return isCaption && !hasRoleLine
+  return isCaption && roleIn !== 'line'
     ? { wordings: [...role, ''], kind: 'role', tone: 'plain' }
     : null;
 }

@@ -14,7 +14,7 @@ import { FULL } from '../../../../projections/state/bottleneck.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { boundingBox, type Box } from '../../../drawing/geometry.ts';
 import { useDetached } from '../../../state/selection/detached.ts';
-import { COLUMN_HEAD, COST_NOTE, NAME_WIDTH, queueStart } from '../grid/grid-layout.ts';
+import { barStart, COLUMN_HEAD, COST_NOTE, queueStart } from '../grid/grid-layout.ts';
 import { PERCENT, ROOMY_ROW } from '../grid/row-head.tsx';
 import { boxIn, idOf, isNarrow, type PicturePlan } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
@@ -27,7 +27,7 @@ const EDGE_BAR = 4;
 function barIn(row: Box, plan: PicturePlan, hasRemark: boolean, isDetached: boolean): Box {
   const end = row.x + queueStart(plan);
   const middle = row.y + row.height / 2;
-  const x = row.x + (isNarrow(plan.width) ? 8 : NAME_WIDTH.beforeBar);
+  const x = row.x + barStart(plan);
   if (!isNarrow(plan.width))
     return { x, y: middle - (hasRemark ? 15 : 7), width: end - x - PERCENT, height: 14 };
   // A detached picture has no power switches, which leaves room for the percentage.
@@ -52,9 +52,7 @@ export function StoreLoads({
   return (
     <div className="store-loads">
       <div aria-hidden="true">
-        <p style={{ left: rows.x + (narrow ? 8 : NAME_WIDTH.beforeBar), top: labelY }}>
-          {t('Busy')}
-        </p>
+        <p style={{ left: rows.x + barStart(plan), top: labelY }}>{t('Busy')}</p>
         <p style={{ right: plan.width - rows.x - plan.storeHead + 8, top: labelY }}>
           {t('Waiting')}
         </p>
