@@ -1,6 +1,7 @@
 // Checks that nothing in the picture is covered or clipped at the most crowded moments of the course.
 
 import { grown, overlaps, isWithin, type Box } from '../src/ui/drawing/geometry.ts';
+import { openBench, splits } from './support/bench-runs.ts';
 import { stepEnded } from './support/lesson.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { settled } from './support/settled.ts';
@@ -69,4 +70,24 @@ test('in presentation mode, a cut link’s label does not cover a queue count', 
     await expectApart(page, 'g[data-link]:not(.wire)', '.store-queue span');
     await run(page, 'heal');
   }
+});
+
+test('a candidate in the narrowest column has no word on its disc, and the key names it', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 660 });
+  const isElecting = 'wait until {regions().some(r => r.candidates.length > 0)}';
+  await openBench(page, 3, [...splits(14), 'kill s1', isElecting]);
+  const discs = page.locator('.replica-card[data-size=disc][data-mark$=candidate] .role-disc');
+  await expect(discs.first()).toHaveText('?');
+  await expect(page.locator('.marks-key')).toContainText('candidate');
+});
+
+test('on a phone, a note stays in its row and covers no tile', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const writes = ['put ann 4', 'wait 1s', 'put zoe 5', 'wait 1s'];
+  await openBench(page, 3, [...splits(2), 'kill s2', 'wait 6s', ...writes]);
+  await settled(page);
+  await expectInside(page, '.replica-note [data-kind=note]', '.store-frame');
+  await expectApart(page, '.replica-note [data-kind=note]', '.replica-card .key-tile');
 });

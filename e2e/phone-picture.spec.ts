@@ -92,3 +92,18 @@ test('the bank challenge shows its task and its picture with the timeline', asyn
     await toggle.click();
   }
 });
+
+test.describe('by touch', () => {
+  test.use({ hasTouch: true, viewport: TALL });
+
+  test('a replica leads to its log entries, whose cells are too small for a finger', async ({
+    page,
+  }) => {
+    await openBench(page, 3, ['put ann 1', 'wait 1s', 'put bob 2', 'wait 1s']);
+    await page.locator('[data-cell="s2 1"] .replica-log').tap();
+    await page.getByRole('button', { name: /Entry 8/ }).tap();
+    await expect(page.getByText('bob = 2').last()).toBeVisible();
+    await page.getByRole('button', { name: /Entry 7/ }).tap();
+    await expect(page.getByRole('heading', { name: /Entry 7/ })).toBeVisible();
+  });
+});

@@ -94,18 +94,16 @@ export function notesOf(
   ].filter((note) => note !== false);
 }
 
+export const logEndWords = (index: number): string => t('log ends at {index}', { index });
+
 /** A store that is down has only the term and the entries that are on its disk. */
 export function numbersOf({ term, commit, log, disk }: Replica, isUp: boolean): string[] {
-  if (!isUp)
-    return [
-      t('log ends at {index}', { index: disk.lastIndex }),
-      t('term {term}', { term: disk.term }),
-    ];
+  if (!isUp) return [logEndWords(disk.lastIndex), t('term {term}', { term: disk.term })];
   const { firstIndex: first, lastIndex: index } = log;
   const isCompacted = first > RAFT_INIT_LOG_INDEX + 1 && first <= index;
   return [
     t('term {term}', { term }),
-    isCompacted ? t('log {first}–{index}', { first, index }) : t('log ends at {index}', { index }),
+    isCompacted ? t('log {first}–{index}', { first, index }) : logEndWords(index),
     t('commit {index}', { index: commit }),
   ];
 }

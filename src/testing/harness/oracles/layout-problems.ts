@@ -1,17 +1,21 @@
 // Lists whatever overlaps, leaves its place or is out of line in a layout of the cluster picture.
 
 import { grown, isWithin, overlaps, type Box } from '../../../ui/drawing/geometry.ts';
-import { logSpaceOf } from '../../../ui/views/cluster/grid/grid-cards.ts';
+import { logSpaceOf } from '../../../ui/views/cluster/grid/card-columns.ts';
 import { COLUMN_HEAD } from '../../../ui/views/cluster/grid/grid-layout.ts';
 import { gridLines } from '../../../ui/views/cluster/grid/grid-lines.ts';
+import { notePlace } from '../../../ui/views/cluster/grid/note-place.ts';
 import { idOf, tileIds } from '../../../ui/views/cluster/layout/layout.ts';
 import { pictureLinesOf, type DrawnCluster } from '../../../ui/views/cluster/layout/lines.ts';
 import { ringLines } from '../../../ui/views/cluster/ring/ring-lines.ts';
 
 type Named = readonly [name: string, box: Box | undefined];
 
-/** The least width and height of something that users click. A tile may be lower, because its row is. */
-const LEAST = { node: 24, tile: 20 };
+/**
+ * The least width and height of something that users click. A tile may be lower, because its row is. A card
+ * that is lower than `withNote` has no room for both a tile and a note.
+ */
+const LEAST = { node: 24, tile: 20, withNote: 38 };
 /** Neighbors share an edge, which rounding may move by this much. */
 const ROUNDING = 0.01;
 
@@ -104,7 +108,28 @@ function gridProblems(drawn: DrawnCluster): string[] {
       ...problemsIn(box, parts),
     ];
   });
-  return [...gaps, ...insides, ...logProblems(drawn)];
+  return [...gaps, ...insides, ...logProblems(drawn), ...noteProblems(drawn)];
+}
+
+/** Checks that a note stays in its own row, clear of its card's tiles and named cells. */
+function noteProblems(drawn: DrawnCluster): string[] {
+  const { layout } = drawn;
+  return layout.cards.flatMap((card) => {
+    const id = idOf.card(card);
+    const box = layout.boxes.get(id)!;
+    const place = notePlace(layout, card);
+    if (card.notes.length === 0 || place.width === 0 || box.height < LEAST.withNote) return [];
+    const note: Named = [`the note of ${id}`, { ...place, x: box.x + place.x, y: box.y + place.y }];
+    const { x, log, cellWidth, isLogNamed } = logSpaceOf(layout, card);
+    const held = card.log.findLastIndex(({ state }) => state !== 'missing') + 1;
+    const cells = { ...log, x: x + log.x, y: box.y + log.y, width: held * cellWidth };
+    const others = namedIn(drawn, tileIds(card));
+    if (isLogNamed && held > 0) others.push([`the log of ${id}`, cells]);
+    const row = layout.boxes.get(card.store)!;
+    return [[note], ...others.map((other) => [other, note])].flatMap((some) =>
+      problemsIn(row, some),
+    );
+  });
 }
 
 /** Checks that each index is at the same x on all of a Region's replicas, and that its entry travels along it. */

@@ -110,6 +110,12 @@ test('a leader’s arc selects its link and shows a cut, and a new learner names
   ]);
 });
 
+test('a client’s line has an arrowhead', async () => {
+  const page = await openView('regions', 'wait 1s', 'hold MsgAppend', 'put ann 1', 'wait 400ms');
+  await glide(page);
+  expect(attributes(page, '.wire[data-mark=wait] .wire-tip', 'd')).toHaveLength(1);
+});
+
 test('a click on a log cell selects that entry of that Region, on every replica', async () => {
   const page = await openView('regions', ...THREE_REGIONS, 'put joe 7 --raw', 'wait 1s');
   const selected = () => attributes(page, '.log-entry[aria-pressed=true]', 'aria-label');

@@ -3,11 +3,12 @@
 import type { ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
+import { asksForVotes } from '../../../../projections/topics/raft/replica-status.ts';
 import { boxIn, idOf } from '../layout/layout.ts';
 import { styleOf } from '../parts/place.ts';
 import type { ShapeProps } from '../parts/picture-shape.ts';
+import { hasYetToSplit } from './card-columns.ts';
 import { cardSpace } from './card-space.ts';
-import { hasYetToSplit } from './grid-cards.ts';
 import { barStart, COLUMN_HEAD, NAME_WIDTH } from './grid-layout.ts';
 
 export function ColumnBands({ layout, remarks, opening }: ShapeProps): ReactNode {
@@ -41,6 +42,7 @@ export function ColumnBands({ layout, remarks, opening }: ShapeProps): ReactNode
         style={styleOf(box)}
         data-tone={isTinted ? tone : undefined}
         data-size={size}
+        data-moving={(isTinted && kind === 'moving') || undefined}
         data-begins={beginsSpace || undefined}
         data-mark={kind === 'hot' ? 'heat' : undefined}
         data-names={`region:r${region}`}
@@ -72,14 +74,15 @@ export function MarksKey({
       {fitting([...wordings, ''], 11.5, NAME_WIDTH.usual - 16)}
     </span>
   );
-  const hasBadges = cards.some(
-    ({ behind, startKey }) => behind > 0 && cardSpace(plan, startKey).size === 'disc',
-  );
+  const discs = cards.filter(({ startKey }) => cardSpace(plan, startKey).size === 'disc');
+  const hasBadges = discs.some(({ behind }) => behind > 0);
+  const hasCandidates = discs.some(({ status }) => asksForVotes(status));
   const hasBars = Boolean(overview.traffic?.cost);
   const items = hasBars
     ? [item('serving', t('serving')), item('copying', t('copying'))]
     : [
         hasSigns && item('leader', t('leader')),
+        hasCandidates && item('candidate', t('candidate')),
         hasBadges && item('behind', t('entries behind')),
         !overview.traffic && spaces.length > 0 && item('timer', t('election timer')),
         spaces.some(({ log }) => log.width > 0) && item('commit', t('committed')),

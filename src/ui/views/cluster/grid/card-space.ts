@@ -27,6 +27,9 @@ const TALL = 74;
 const STACKABLE = 68;
 const MARK_WIDTH = 13;
 const INLET = 14;
+const TAG_HEIGHT = 17;
+/** A tile gets no lower than this to make room for a tag. */
+export const LOWEST_TILE = 20;
 /** A log cell that is at least this tall has two lines. */
 export const TWO_LINE_CELL = 32;
 
@@ -47,7 +50,7 @@ export interface CardSpace extends Size {
   readonly log: Box;
   readonly cellWidth: number;
   readonly isLogNamed: boolean;
-  /** Where the card's notes go. A `tag` lies on the card's border, and a `caption` shows the role if there is no note. */
+  /** Where the card's notes go. A `tag` lies along the card's edge, inside its row, and a `caption` shows the role if there is no note. */
   readonly note: Box & { readonly kind: 'below' | 'tag' | 'caption' };
   readonly data: Box;
   readonly perLine: number;
@@ -66,6 +69,17 @@ const discIn = (width: number, y: number, size: number): Box => ({
   width: size,
   height: size,
 });
+
+/** A tag takes the line of a log's marks, or else the card's lower edge. It leaves its row only if no tile would fit above it. */
+function tagIn(
+  { x, width }: Pick<Box, 'x' | 'width'>,
+  height: number,
+  tilesY: number,
+  hasMarks: boolean,
+): Inside['note'] {
+  const low = Math.max(tilesY + LOWEST_TILE, height + ROW_INSET - TAG_HEIGHT);
+  return { kind: 'tag', x, y: hasMarks ? tilesY - TAG_HEIGHT : low, width, height: TAG_HEIGHT };
+}
 
 const hasTiles = ({ topic }: PicturePlan): boolean => topic !== 'stores' && topic !== 'load';
 
@@ -86,14 +100,14 @@ function discOnly({ width, height }: Size): Inside {
 function withTiles({ width, height }: Size, discSize: number, marks: number): Inside {
   const head = { width: discSize + 4, height };
   const body = { x: head.width + 2, width: width - head.width - 4 };
-  const y = marks > 0 ? marks + 7 : 3;
+  const y = marks > 0 ? marks + 8 : 3;
   return {
     head,
     disc: discIn(head.width, (height - discSize) / 2, discSize),
     log: marks > 0 ? { ...body, y: 4, height: marks } : NOWHERE,
     cellWidth: 10,
     isLogNamed: false,
-    note: { ...body, kind: 'tag', y: height - 7, height: 18 },
+    note: tagIn(body, height, y, marks > 0),
     data: { ...body, y, height: height - y - 3 },
   };
 }
@@ -165,7 +179,7 @@ function stacked(plan: PicturePlan, { width, height }: Size): Inside {
     log: logHeight === 0 ? NOWHERE : { ...body, y: margin, height: logHeight },
     cellWidth: isTall ? 68 : isLogNamed ? 86 : MARK_WIDTH,
     isLogNamed,
-    note: { ...body, kind: 'tag', y: height - 7, height: 18 },
+    note: tagIn(body, height, y, logHeight > 0 && !isLogNamed),
     data: { ...body, y, height: height - y - 6 },
   };
 }
@@ -196,7 +210,7 @@ function inLine(plan: PicturePlan, { width, height }: Size): Inside {
   const dataHeight = isTall ? height - 18 : height - 8;
   const data = dataWidth(plan, free, dataHeight);
   const logWidth = Math.max(0, free - data - (data > 0 ? 20 : 0));
-  // In a very low card, a note on the border would cover named cells.
+  // In a very low card, a tag would cover named cells.
   const hasRoomForNote = caption > 0 || height >= 56;
   const isLogNamed =
     plan.detail !== 'plain' && plan.topic !== 'load' && logWidth >= 136 && hasRoomForNote;
@@ -208,7 +222,8 @@ function inLine(plan: PicturePlan, { width, height }: Size): Inside {
     : sharesHeight
       ? clamp(8, height - 26, 13)
       : Math.min(18, height - 12);
-  const y = (height - logHeight - (sharesHeight ? 17 : 0)) / 2;
+  // A low card without a caption keeps a line below its log for the note.
+  const y = Math.max(2, (height - logHeight - (!isTall && caption === 0 ? 17 : 0)) / 2);
   const log = { x, y, width: logWidth, height: logHeight };
   const below = {
     kind: 'below',
@@ -219,7 +234,8 @@ function inLine(plan: PicturePlan, { width, height }: Size): Inside {
   } as const;
   const beside = { kind: 'caption', x: head.width + 5, y: 0, width: caption, height } as const;
   const shared = { ...below, kind: 'caption', width: logWidth + 6, height: 15 } as const;
-  const tag = { kind: 'tag', x, y: height - 9, width: free, height: 18 } as const;
+  const dataY = (height - dataHeight) / 2;
+  const tag = tagIn({ x, width: free }, height, dataY, false);
   return {
     head,
     disc,
@@ -227,7 +243,7 @@ function inLine(plan: PicturePlan, { width, height }: Size): Inside {
     cellWidth: isLogNamed ? (logHeight >= TWO_LINE_CELL ? 66 : 86) : MARK_WIDTH + 3,
     isLogNamed,
     note: caption > 0 ? beside : sharesHeight ? shared : isTall && logWidth >= 160 ? below : tag,
-    data: { x: width - 7 - data, y: (height - dataHeight) / 2, width: data, height: dataHeight },
+    data: { x: width - 7 - data, y: dataY, width: data, height: dataHeight },
   };
 }
 

@@ -12,6 +12,9 @@ import { labOf, runAll, txnLabOf } from '../../../../testing/harness/drivers/lab
 import { laidOut, LAPTOP, SCREENS } from '../../../../testing/harness/drivers/lay-out-cluster.ts';
 import { layoutProblems } from '../../../../testing/harness/oracles/layout-problems.ts';
 import { sampled } from '../../../../testing/harness/whole-matrix.ts';
+import { around, boundingBox, overlaps, type Point } from '../../../drawing/geometry.ts';
+import { idOf } from '../layout/layout.ts';
+import { gridLines } from './grid-lines.ts';
 
 /** Checks every screen, with equal columns and with one open, and with the room given to the logs and to the keys. */
 function checkEveryScreen(world: World, name: string): void {
@@ -104,6 +107,47 @@ test('faults have room: a partition, a replica that misses a split, a cut link a
   expect(laidOut(lab.world).overview.moves).toMatchObject([{ from: 's2', to: 's6' }]);
   checkEveryScreen(lab.world, 'a move');
 });
+
+test('a store that is behind has room for its notes', async () => {
+  const lab = await labOf(7, { stores: 3 });
+  await runAll(lab, [
+    'wait 6s',
+    'batch-put ann 1 joe 2 zoe 3',
+    'split joe',
+    'wait 2s',
+    'kill s2',
+    'wait 6s',
+  ]);
+  await runAll(lab, ['put ann 4', 'wait 1s', 'put zoe 5', 'wait 1s']);
+  expect(laidOut(lab.world).layout.cards.flatMap(({ notes }) => notes)).toHaveLength(2);
+  checkEveryScreen(lab.world, 'behind');
+});
+
+test.each([6, 12])(
+  'a move among %i Regions has a bold arrow that crosses no other column’s replicas',
+  async (regions) => {
+    const lab = await labOf(7, { stores: 4, settings: { 'replication.max-replicas': 4 } });
+    const keys = Array.from({ length: regions - 1 }, (_, i) => `--keys k${i + 10}`);
+    await runAll(lab, ['wait 6s', `operator add split-region r1 ${keys.join(' ')}`, 'wait 3s']);
+    await runAll(lab, ['config set region-schedule-limit 0', 'join s5', 'wait 1s']);
+    await runAll(lab, ['operator add transfer-peer r1001 s2 s5', 'wait 100ms']);
+    for (const size of SCREENS) {
+      const drawn = laidOut(lab.world, size);
+      const { plan, boxes, cards } = drawn.layout;
+      const arrows = gridLines(drawn).filter(({ isBold }) => isBold);
+      expect(arrows, `${size.width} wide`).toHaveLength(1);
+      const { lane } = arrows[0]!;
+      const rowAt = ({ y }: Point) => plan.stores.findLast((store) => boxes.get(store)!.y <= y);
+      expect([lane[0]!, lane.at(-1)!].map(rowAt)).toEqual(['s2', 's5']);
+      const others = cards
+        .filter(({ region }) => region !== 1001)
+        .map((card) => boxes.get(idOf.card(card))!);
+      expect(
+        others.filter((box) => overlaps(box, boundingBox(lane.map((it) => around(it, 1))))),
+      ).toEqual([]);
+    }
+  },
+);
 
 test('a transfer that waits for a lock has room, with every topic and level of detail', async () => {
   const lab = await txnLabOf();

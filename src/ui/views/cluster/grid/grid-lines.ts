@@ -19,6 +19,9 @@ import { laneBelow } from './grid-routes.ts';
 /** In a narrower gutter, the arcs are too close to each other and to the cards to take clicks for their links. */
 const CLICKABLE_GUTTER = 30;
 
+/** The length of each end of a move's arrow, which is enough to show its head. */
+const MOVE_END = 19;
+
 const MOVE = { tone: 'replication', mark: 'move', isDashed: false } as const;
 
 export const gridLines = (drawn: DrawnCluster): PictureLine[] => [
@@ -83,22 +86,24 @@ const snapshotLines = ({ layout: { cards }, routes }: DrawnCluster): PictureLine
   });
 
 /** The arrows of replica moves. They are dashed and run beside their columns, because the data does not come along them. */
-function moveLines({ overview, layout: { plan, boxes, ranges } }: DrawnCluster): PictureLine[] {
-  return ranges.flatMap(({ region, startKey }): PictureLine | [] => {
+function moveLines({ overview, layout: { plan, boxes } }: DrawnCluster): PictureLine[] {
+  return plan.ranges.flatMap(({ region, startKey }): PictureLine | [] => {
     const move = overview.moves?.findLast((it) => it.region === region);
     if (!move || !boxes.has(move.from) || !boxes.has(move.to)) return [];
-    const space = cardSpace(plan, startKey);
-    const edge = space.x + space.width - (space.size === 'disc' ? space.disc.x : 0);
-    const x = Math.max(space.drop, edge + 3) + (space.gutter > 0 ? 4 : 0);
-    const y = ROW_INSET + (space.size === 'stacked' ? centreOf(space.log).y : space.height / 2);
+    const { x: left, width, height, size } = cardSpace(plan, startKey);
+    const isCard = size !== 'disc' && size !== 'stripe';
+    const x = Math.min(left + width + (size === 'disc' ? 2 : 5), plan.width - 3);
+    const end = Math.max(x - MOVE_END, left + width / 2);
+    // On a card, the ends lie in the upper corner, which has no text.
+    const y = ROW_INSET + (isCard ? 10 : height / 2);
     const [from = 0, to = 0] = [move.from, move.to].map((it) => boxIn(boxes, it).y + y);
     const lane = [
-      { x: edge, y: from },
+      { x: end, y: from },
       { x, y: from },
       { x, y: to },
-      { x: edge - 1, y: to },
+      { x: end, y: to },
     ];
-    return { id: `move/${startKey}`, lane, ...MOVE, isDashed: true };
+    return { id: `move/${startKey}`, lane, ...MOVE, isDashed: true, isBold: true };
   });
 }
 

@@ -1,13 +1,23 @@
 // Computes the paths in the grid. An entry travels along its own index, and other Raft messages on arcs left of the discs.
 // A client's messages come down on the column's other side, so that the two never tangle.
 
+import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { centreOf, type Box, type Point } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
-import { boxIn, clamp, idOf, type Layout, type PicturePlan } from '../layout/layout.ts';
+import {
+  boxIn,
+  clamp,
+  idOf,
+  isNarrow,
+  tileIds,
+  type Layout,
+  type PicturePlan,
+} from '../layout/layout.ts';
 import { bottomOf, curveThrough, routesAlong, steppedPath, type Routes } from '../layout/routes.ts';
 import { cardSpace, ROW_INSET } from './card-space.ts';
 import { COLUMN_HEAD } from './grid-layout.ts';
+import { expectsNote, notePlace } from './note-place.ts';
 
 /** How far a link's arc bulges. Its label may need a wider margin, but the arcs would then dominate the picture. */
 const LINK_ARC = 36;
@@ -24,7 +34,22 @@ export function laneBelow({ boxes, laneY }: PicturePlan, actor: NodeId): number 
   return y > laneY ? y + height + 5 : laneY;
 }
 
-export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
+/** The boxes of a card's tiles, and of its note if it is likely to have one. */
+function textsOf(layout: Layout, card: CardModel): Box[] {
+  const tiles = tileIds(card).map((id) => boxIn(layout.boxes, id));
+  const { x, y } = boxIn(layout.boxes, idOf.card(card));
+  const note = notePlace(layout, card);
+  if (note.width === 0 || (note.kind !== 'caption' && !expectsNote(layout, card))) return tiles;
+  // A note's place may be as tall as the card, with at most two lines of text in its middle.
+  const height = Math.min(note.height, 32);
+  return [
+    ...tiles,
+    { x: x + note.x, y: y + centreOf(note).y - height / 2, width: note.width, height },
+  ];
+}
+
+export function gridRoutes(layout: Layout): Routes {
+  const { plan, boxes, ranges, cards } = layout;
   const { stores, storeHead } = plan;
   const isStore = (node: NodeId): boolean => stores.includes(node);
   const rowsApart = (a: NodeId, b: NodeId): number =>
@@ -87,7 +112,8 @@ export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
         { ...end, y: end.y - half },
       ];
     };
-    if (carries === 'data' && data.width > 0) return straight(x + centreOf(data).x, data);
+    // A snapshot runs along the tiles' edge, so that it crosses none of them on the stores in between.
+    if (carries === 'data' && data.width > 0) return straight(x + data.x - 3, data);
     if (place >= 0) return straight(x + log.x + (place + 0.5) * cellWidth, log);
     if (gutter === 0) return straight(x + centreOf(disc).x, disc);
     return arc(at(from, x, disc), at(to, x, disc), Math.max(gutter - 12, 10), rowsApart(from, to));
@@ -109,9 +135,18 @@ export function gridRoutes({ plan, boxes, ranges, cards }: Layout): Routes {
     // Left of the first column, a label may also reach in between the stores' names.
     .filter(({ gutter }, i) => gutter >= (i === 0 ? 1 : 60))
     .map(({ x, gutter }) => ({ ...first, x: x - gutter, width: gutter }));
+  // On a phone, the word “down” lies on the lower edge of its store's row, where the pills wait.
+  const downWords = stores
+    .filter(
+      (store) =>
+        isNarrow(plan.width) && cards.some((it) => it.store === store && it.status === 'down'),
+    )
+    .map((store) => boxIn(boxes, store))
+    .map(({ x, y, height }) => ({ x: x + 4, y: y + height - 8, width: 40, height: 14 }));
+  const texts = [...cards.flatMap((card) => textsOf(layout, card)), ...downWords];
   return routesAlong(
     plan,
-    { between, link },
+    { between, link, texts },
     [...occupied, ...headings],
     [{ ...first, x: 0, width: first.x }, ...corner, ...gutters],
   );

@@ -17,11 +17,13 @@ import { useStoreLabels } from '../parts/store-head.tsx';
 import type { PictureShape, ShapeProps } from '../parts/picture-shape.ts';
 import { ColumnBands, MarksKey } from './backdrop.tsx';
 import { Callouts, lockedIn } from './callouts.tsx';
+import { hasYetToSplit, logSpaceOf } from './card-columns.ts';
 import { capacityIn, cardSpace } from './card-space.ts';
 import { ColumnHead } from './column-head.tsx';
-import { hasYetToSplit, layOutGrid, logSpaceOf } from './grid-cards.ts';
+import { layOutGrid } from './grid-cards.ts';
 import { gridLines } from './grid-lines.ts';
 import { gridRoutes } from './grid-routes.ts';
+import { notePlace } from './note-place.ts';
 import { ReplicaCard } from './replica-card.tsx';
 import { MoveEnds, moveWordsOf } from './replica-moves.tsx';
 import { remarkWidth, RowHead } from './row-head.tsx';
@@ -71,6 +73,7 @@ function GridStores(props: ShapeProps): ReactNode {
       logSpace={logSpaceOf(layout, card)}
       borders={card.parts.slice(1).map(({ range }) => borderX(plan, range))}
       hasYetToSplit={hasYetToSplit(layout, card)}
+      note={notePlace(layout, card)}
       moveWords={options.isBare ? null : moveWordsOf(overview, card)}
       isSelected={ranges.length > 1 && card.store === selectedStore && card.region === focus}
       selectedIndex={selection?.type === 'entry' && card.region === focus ? selection.index : null}

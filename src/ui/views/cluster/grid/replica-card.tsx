@@ -25,6 +25,7 @@ interface Props extends CardProps {
   readonly borders: readonly number[];
   /** Whether its first column already belongs to another Region. */
   readonly hasYetToSplit: boolean;
+  readonly note: CardSpace['note'];
   readonly moveWords: string | null;
   readonly isSelected: boolean;
   readonly selectedIndex: number | null;
@@ -78,7 +79,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
         {props.borders.map((x) => (
           <i key={x} className="replica-border" style={{ left: x - box.x }} />
         ))}
-        {hasCard && <ReplicaNote {...props} space={{ ...space, note: notePlace(props) }} />}
+        {hasCard && <ReplicaNote {...props} space={{ ...space, note: props.note }} />}
       </div>
       <CardTiles {...props} />
     </StoreCard>
@@ -97,28 +98,6 @@ const awaitedWordings = ({ awaits }: CardProps['card']): string[] =>
 /** A card that has not split yet has its disc in its own Region's column, in line with that Region's other replicas. */
 const discSpace = ({ space, logSpace, hasYetToSplit }: Props): CardSpace =>
   hasYetToSplit ? logSpace : space;
-
-/** The least width beside the log in which a note fits. With less, it is a tag on the card's border. */
-const NOTE_WIDTH = { usual: 130, move: 96 };
-
-function notePlace(props: Props): CardSpace['note'] {
-  const { card, box, space, logSpace, hasYetToSplit, moveWords } = props;
-  const { head, height } = space;
-  const { log, cellWidth, isLogNamed } = logSpace;
-  const shift = logSpace.x - box.x;
-  // A card that has not split yet says so where its second disc will be.
-  if (hasYetToSplit && head.width > 64 && height >= 60)
-    return { kind: 'caption', x: 10, y: 0, width: head.width - 14, height: head.height };
-  const used = card.log.findLastIndex(({ state }) => state !== 'missing') + 1;
-  // A log that ends before these indexes says so in the first cell's place.
-  const cells = used === 0 ? Math.min(1, card.log.length) : card.log.length;
-  const x = cells === 0 ? 0 : cells * cellWidth + 10;
-  return space.note.kind === 'tag' &&
-    isLogNamed &&
-    log.width - x >= NOTE_WIDTH[moveWords === null ? 'usual' : 'move']
-    ? { ...log, kind: 'below', x: shift + log.x + x, width: log.width - x }
-    : space.note;
-}
 
 /** The disc, whose rim is the election timer. It shows the term if there is room, and otherwise a sign for the role. */
 function Role({ card, box, space, isPlain, hasTimer, hasNumbers }: Props): ReactNode {
@@ -150,9 +129,6 @@ function Role({ card, box, space, isPlain, hasTimer, hasNumbers }: Props): React
         <b data-term={showsTerm || undefined}>{showsTerm ? term : sign}</b>
         {size === 'disc' && lockedKeys.length > 0 && <Padlock />}
         {size === 'disc' && behind > 0 && <em data-tone="lock">−{Math.min(99, behind)}</em>}
-        {size === 'disc' && asksForVotes(status) && behind === 0 && (
-          <em data-tone="election">{fitting([...roleWordings(card), ''], 12, space.width + 8)}</em>
-        )}
       </span>
       {hasWord && (
         <span className="role-word" style={{ top: disc.y + disc.height + 3, fontSize: word.size }}>

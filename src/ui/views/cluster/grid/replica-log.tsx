@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { fitted } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { LogCell as Cell } from '../../../../projections/pictures/cluster/card-log.ts';
+import { logEndWords } from '../../../../projections/pictures/cluster/card-words.ts';
 import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
 import { series } from '../../../../projections/state/format.ts';
 import { STATE_WORDS } from '../../../../projections/topics/raft/entry-state-words.ts';
@@ -105,9 +106,7 @@ export function ReplicaLog(props: Props): ReactNode {
           />
         );
       })}
-      {held === 0 && isNamed && (
-        <span className="log-end">{t('log ends at {index}', { index: card.lastIndex })}</span>
-      )}
+      {held === 0 && isNamed && <span className="log-end">{logEndWords(card.lastIndex)}</span>}
       {committed >= 0 && held > 0 && (
         <i className="commit-line" style={{ left: committed * cellWidth }} data-mark="commit-line">
           {props.labelsCommit && committed > 0 && <span>{t('committed')}</span>}

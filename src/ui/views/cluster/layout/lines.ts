@@ -29,6 +29,8 @@ export interface PictureLine {
     | 'move'
     | 'why';
   readonly isDashed: boolean;
+  /** Whether the line must stand out among the cards and the other lines. */
+  readonly isBold?: boolean;
   /** Whether the link carries no Raft messages, because neither end is the leader or one end has no replica. */
   readonly isIdle?: boolean;
   readonly words?: string;

@@ -11,6 +11,7 @@ import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { centreOf, mix, overlaps, type Box } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
 import { laneLength, pointOn, progressOf } from '../../../drawing/message-path.ts';
+import { placesInGap } from './gap-places.ts';
 import { boxIn, idOf, LABEL_HEIGHT, type PicturePlan } from './layout.ts';
 import type { DrawnCluster } from './lines.ts';
 import { labelWidth, type Routes } from './routes.ts';
@@ -46,6 +47,11 @@ export function isStoreErrand(
   );
 }
 
+interface Gap {
+  readonly y: number;
+  readonly places: readonly Box[];
+}
+
 interface Message {
   readonly flight: Flight;
   readonly lane: Lane;
@@ -55,8 +61,10 @@ interface Message {
   readonly clear: readonly number[];
   /** Whether the pill may cover a card, because its path has no free space. */
   readonly mayCover?: boolean;
-  /** The heights of the gaps between the rows that it passes. Where it would cover a card, it moves to the nearest. */
-  readonly gaps?: readonly number[];
+  /** The pill's places in the gaps between the rows that it passes. Where it would cover a card, it moves to the nearest. */
+  readonly gaps?: readonly Gap[];
+  /** Whether the pill may cover a card wherever it hides no tile or note. */
+  readonly hasFreeWay?: boolean;
 }
 
 export function messageOf(
@@ -89,11 +97,14 @@ export function messageOf(
   const [first = 0, last = 0] = [from, to]
     .map((store) => stores.indexOf(store))
     .toSorted((a, b) => a - b);
-  // A single entry in a wide column does not wait in a gap, because it has only empty cells in its way.
+  // A single entry in a wide column need not wait in a gap, because it has empty cells in its way.
   const hasFreeWay = content.type === 'raft' && content.message.entries.length === 1 && isWide;
-  const passed = isBetweenRows && !hasFreeWay ? rows.slice(first, last + 1) : [];
-  const gaps = pairs(passed, (above, below) => (above.y + above.height + below.y) / 2);
-  return { flight, lane, tone, words, clear: [margin, 1 - margin], mayCover, gaps };
+  const passed = isBetweenRows ? rows.slice(first, last + 1) : [];
+  const gaps = pairs(passed, (above, below) => (above.y + above.height + below.y) / 2).map((y) => ({
+    y,
+    places: placesInGap(routes, lane, y, labelWidth(words, true)),
+  }));
+  return { flight, lane, tone, words, clear: [margin, 1 - margin], mayCover, gaps, hasFreeWay };
 }
 
 interface Surroundings {
@@ -111,18 +122,20 @@ export function positionsAt(
   const taken = [...labels];
   // Label each lane only once, because the chunks of a snapshot would all have the same text.
   const laneLabels = new Map<Lane, string | null>();
-  const positions = messages.flatMap(({ flight, lane, words, clear, mayCover, gaps = [] }) => {
+  const positions = messages.flatMap((message) => {
+    const { flight, lane, words, clear, mayCover, gaps = [], hasFreeWay } = message;
     const progress = progressOf(flight, now);
     if (progress === null) return [];
     const part = mix(clear[0] ?? 0, clear.at(-1) ?? 1, progress);
     const point = pointOn(lane, part);
     const width = labelWidth(words ?? '', true);
     const onLane = routes.labelAt(point, width);
-    const inGaps = sort(gaps, (y) => Math.abs(y - point.y)).map((y) =>
-      routes.labelAt({ ...point, y }, width),
-    );
+    const inGaps = sort(gaps, ({ y }) => Math.abs(y - point.y)).flatMap(({ places }) => places);
+    const staysOnLane = hasFreeWay
+      ? !routes.texts.some((it) => overlaps(it, onLane))
+      : routes.isClear(onLane);
     const isFree = (place: Box): boolean => !taken.some((other) => overlaps(other, place));
-    const places = gaps.length === 0 || routes.isClear(onLane) ? [onLane, ...inGaps] : inGaps;
+    const places = gaps.length === 0 || staysOnLane ? [onLane, ...inGaps] : inGaps;
     // A held message stays where it is, so it moves along its lane if another pill is in its place.
     const others = flight.heldAt === null ? [] : sort(clear, (it) => Math.abs(it - part));
     const aside = others.map((it) => routes.labelAt(pointOn(lane, it), width));

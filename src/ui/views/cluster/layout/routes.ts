@@ -12,7 +12,7 @@ import { clamp, LABEL_HEIGHT, type PicturePlan } from './layout.ts';
 interface Paths {
   /**
    * Returns a message's path, or null if either node or the Region's cards are not drawn. A message that carries the
-   * entry at an index travels along that index, if the logs show it, and a snapshot's `data` travels between the keys.
+   * entry at an index travels along that index, if the logs show it, and a snapshot's `data` travels beside the keys.
    */
   readonly between: (
     from: NodeId,
@@ -22,12 +22,15 @@ interface Paths {
   ) => Lane | null;
   /** The path of the link itself. In the grid, it is an arc between two stores' names. */
   readonly link: (from: NodeId, to: NodeId) => Lane | null;
+  /** The tiles and notes, which a pill avoids even where it has to cover a card. */
+  readonly texts?: readonly Box[];
 }
 
 export interface Routes extends Paths {
   /** The positions along a lane, from 0 to 1, at which a label of this width covers nothing static. */
   readonly clearParts: (lane: Lane, width: number) => readonly number[];
   readonly labelAt: (spot: Point, width: number) => Box;
+  readonly texts: readonly Box[];
   readonly isClear: (box: Box) => boolean;
 }
 
@@ -64,7 +67,7 @@ export const bottomOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y + b
 /** Completes a shape's paths. `gutters` are free areas left of something, in which a label moves left to stay clear. */
 export function routesAlong(
   plan: PicturePlan,
-  { between, link }: Paths,
+  { between, link, texts = [] }: Paths,
   occupied: readonly Box[],
   gutters: readonly Box[] = [],
 ): Routes {
@@ -88,6 +91,7 @@ export function routesAlong(
       return lanes.get(key) ?? null;
     },
     link,
+    texts,
     clearParts: (lane, width) =>
       range(0, 1.01, 1 / 32).filter((part) => isClear(labelAt(pointOn(lane, part), width))),
     labelAt,

@@ -11,8 +11,10 @@ import { pathOf } from '../layout/routes.ts';
 import { Pill } from './pill.tsx';
 import { namesOf } from './place.ts';
 
-/** The lines that have a direction. */
+/** The lines along which something travels. Their labels show the direction too. */
 const ARROWS: readonly PictureLine['mark'][] = ['message', 'move'];
+/** The lines that have an arrowhead. A client's points at what the client waits for. */
+const TIPPED: readonly PictureLine['mark'][] = [...ARROWS, 'wait', 'served'];
 
 interface Props {
   readonly lines: readonly PictureLine[];
@@ -35,18 +37,23 @@ export function LineLayer({ lines, children }: Props): ReactNode {
   return (
     <>
       <svg className="cluster-layer">
-        {lines.map(({ id, lane, tone, mark, isDashed, isIdle, link }) => (
+        {lines.map(({ id, lane, tone, mark, isDashed, isBold, isIdle, link }) => (
           <g
             key={id}
             className="wire"
             data-tone={tone}
             data-mark={mark}
+            data-bold={isBold || undefined}
             data-idle={isIdle || undefined}
             {...(link && linkAttributes(link, mark))}
           >
             {link && <path className="wire-hit" d={pathOf(lane)} />}
-            <path d={pathOf(lane)} strokeDasharray={isDashed ? '4 4' : undefined} />
-            {ARROWS.includes(mark) && <Tip lane={lane} />}
+            {isBold && <path className="wire-casing" d={pathOf(lane)} />}
+            <path
+              d={pathOf(lane)}
+              strokeDasharray={isDashed ? (isBold ? '9 3' : '4 4') : undefined}
+            />
+            {TIPPED.includes(mark) && <Tip lane={lane} isSolid={isBold} />}
           </g>
         ))}
       </svg>
@@ -70,7 +77,19 @@ export function LineLayer({ lines, children }: Props): ReactNode {
   );
 }
 
-export function Tip({ lane }: Pick<PictureLine, 'lane'>): ReactNode {
+export function Tip({
+  lane,
+  isSolid,
+}: {
+  lane: PictureLine['lane'];
+  isSolid?: boolean | undefined;
+}): ReactNode {
   const { x, y, heading } = pointOn(lane, 1);
-  return <path d="M-8-5L-1 0L-8 5" transform={`translate(${x} ${y}) rotate(${heading})`} />;
+  return (
+    <path
+      className="wire-tip"
+      d={isSolid ? 'M-9-5L0 0L-9 5Z' : 'M-8-5L-1 0L-8 5'}
+      transform={`translate(${x} ${y}) rotate(${heading})`}
+    />
+  );
 }
