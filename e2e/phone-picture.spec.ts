@@ -100,7 +100,7 @@ test.describe('by touch', () => {
     page,
   }) => {
     await openBench(page, 3, ['put ann 1', 'wait 1s', 'put bob 2', 'wait 1s']);
-    await page.locator('[data-cell="s2 1"] .replica-log').tap();
+    await page.locator('[data-cell="s2 1"] .role-disc').tap();
     await page.getByRole('button', { name: /Entry 8/ }).tap();
     await expect(page.getByText('bob = 2').last()).toBeVisible();
     await page.getByRole('button', { name: /Entry 7/ }).tap();
