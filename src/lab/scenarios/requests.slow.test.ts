@@ -87,6 +87,19 @@ test('Requests give up a client that an action needs', async () => {
   expect([lastOutcome(lab, 'c1')?.status, lastOutcome(lab, 'c2')?.status]).toEqual(['ok', 'ok']);
 });
 
+test('Move money avoids the accounts of Requests, so that it need not start over', async () => {
+  const { world } = await visitor('requests transfers 5/s', 'wait 1s', 'try move', 'wait 3s');
+  const own = world.transactions.list.filter(({ client, move }) => client === 'c1' && move);
+  expect(own).toMatchObject([{ name: 'A', conflict: null, commitTs: expect.any(Number) }]);
+});
+
+test('Why explains a slow transfer under its short name', async () => {
+  const lab = await visitor('requests one-account 3/s', 'wait 4s');
+  expect(await lab.run('why traffic')).toMatchObject({
+    text: expect.stringMatching(/Transaction c\dt\d+(-\d)? came first/),
+  });
+});
+
 test('a typed transaction runs between the transfers of its client', async () => {
   const lines = ['c3: begin', 'c3: put note hi', 'wait 2s', 'c3: commit', 'wait 6s'];
   const lab = await visitor('requests transfers 5/s', 'wait 1s', ...lines);

@@ -58,6 +58,7 @@ export function sampleWaits(world: World, until: Micros): void {
 }
 
 function sampleClient(world: World, { open, load }: ClientState, at: Micros): void {
+  if (load?.load.space === 'txn') return;
   const inFlight = new Map<RegionId, number>();
   for (const operation of open) {
     if (!isLoadOp(operation.op) || !isPlain(operation.request)) continue;

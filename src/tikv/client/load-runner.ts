@@ -81,7 +81,7 @@ export class LoadRunner {
     this.#turn = state?.turn ?? 0;
     this.#nextOp = state?.nextOp ?? parts.firstOp;
     this.#counters = state?.counters ? { ...state.counters } : null;
-    this.#memory = { written: 0, balances: [], ...state?.memory };
+    this.#memory = { written: 0, transfers: 0, balances: [], ...state?.memory };
     this.#isOverdue = state?.isOverdue ?? false;
     if (state !== undefined) Object.assign(parts.rng, state.rng);
   }

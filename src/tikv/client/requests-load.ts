@@ -21,6 +21,8 @@ const GC_INTERVAL: Micros = 7 * SECOND;
 export interface RequestsMemory {
   /** How many keys it has written, so that a change of rate continues with the next name. */
   written: number;
+  /** How many transfers it has begun. They are named by this number, as in `c2t17`. */
+  transfers: number;
   /** The last balance that it saw of each account. */
   balances: (readonly [Bytes, number])[];
 }
@@ -81,18 +83,19 @@ function accountsOf({ kind, accounts = [], clients = [] }: Load, client: NodeId)
 export function nextTransfer(
   load: Load,
   client: NodeId,
-  { balances }: RequestsMemory,
+  memory: RequestsMemory,
   rng: Rng,
 ): MoveRequest {
   const accounts = accountsOf(load, client);
   const payeePlace = load.kind === 'one-account' ? 0 : below(rng, accounts.length);
   const payee = accounts[payeePlace]!;
   const payer = pick(rng, accounts.toSpliced(payeePlace, 1));
-  const known = new Map(balances);
+  const known = new Map(memory.balances);
   const balance = known.get(payer) ?? Infinity;
   const isPaidBack = balance < LOW_BALANCE && balance < (known.get(payee) ?? Infinity);
   const [from, to] = isPaidBack ? [payee, payer] : [payer, payee];
-  return { type: 'move', amount: LOAD_AMOUNT, from, to };
+  memory.transfers += 1;
+  return { type: 'move', amount: LOAD_AMOUNT, from, to, name: `${client}t${memory.transfers}` };
 }
 
 /** Remembers the balances that a transfer's outcome reveals. */

@@ -25,6 +25,7 @@ import {
   writeObstacle,
 } from './obstacles.ts';
 import { type ActionPlan, unavailable, type ActionOffer } from './offer.ts';
+import { requestsOf } from '../../topics/requests/requests.ts';
 
 /** The amount that a one-click transfer moves. */
 export const AMOUNT = 30;
@@ -39,10 +40,14 @@ interface Accounts {
   readonly create: readonly Bytes[];
 }
 
-/** Picks accounts as far apart as possible, so that a transfer spans two Regions if there are two. */
+/**
+ * Picks accounts as far apart as possible, so that a transfer spans two Regions if there are two. It avoids those of
+ * Requests, whose transfers would make this one start over again and again.
+ */
 function accountsFor(world: World, amount: number): Accounts {
+  const busy = requestsOf(world)?.load.accounts ?? [];
   const all = keysAfterConversion(world)
-    .filter(({ space, value }) => space === 'txn' && isBalance(value))
+    .filter(({ space, key, value }) => space === 'txn' && isBalance(value) && !busy.includes(key))
     .toSorted((a, b) => (a.key < b.key ? -1 : 1));
   const pendingDebits = (key: Bytes): number =>
     openOperations(world).reduce(

@@ -121,8 +121,10 @@ function newKeys(world: World): KeyOptions {
   };
 }
 
-/** Chooses existing accounts from across the key space, and names for those that are missing. */
+/** Keeps the running load's accounts, or chooses existing ones from across the key space, and names for those that are missing. */
 function accounts(world: World): KeyOptions {
+  const running = requestsOf(world)?.load.accounts;
+  if (running !== undefined) return { space: 'txn', accounts: running, create: [] };
   const existing = keysAfterConversion(world)
     .filter(({ space, key, value }) => space === 'txn' && isBalance(value) && PERSON.test(key))
     .map(({ key }) => key)

@@ -13,6 +13,7 @@ test('the headline reports splits and moves, and never slows down for them', asy
   expect(heard[0]?.what).toBe('Three clients move money.');
   expect(heard.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['split', 'moving']));
   expect(heard.filter(({ pace }) => pace !== 'rest')).toEqual([]);
+  expect(heard.filter(({ kind }) => kind === 'electing')).toEqual([]);
   expect(heard.length).toBeLessThan(16);
   expect(cluster.problems).toEqual([]);
 });

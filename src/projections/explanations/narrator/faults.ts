@@ -4,6 +4,7 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { isPdNode, PD_NODE, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { pdNode } from '../../topics/cluster/pd-group.ts';
 import {
+  hasLoad,
   hasManyRegions,
   leaderOf,
   replicasOf,
@@ -55,6 +56,7 @@ import {
   soleTargetOf,
   type CommandFault,
 } from '../../../sim/commands/fault.ts';
+import { operatorOn } from '../../state/pd.ts';
 
 /** Whether a command is a fault or repair to narrate. Clock and rule changes are not: they have no immediate effect. */
 export function isFault({ command }: UserCommand): boolean {
@@ -161,7 +163,12 @@ export function narrateTie(world: World): Narration | null {
 
 /** Narrates ongoing elections. It names no candidates or counts, because those change faster than anyone can read. */
 export function narrateElections(world: World, issued: UserCommand | undefined): Narration | null {
-  const { vacant: leaderless } = problemsOf(world);
+  // Under a load, PD moves leaders all the time, and each move would take the headline for a few milliseconds.
+  const isMoving = (id: RegionId): boolean => {
+    const operator = operatorOn(world.pd, id);
+    return hasLoad(world) && operator?.plan.steps[operator.step]?.type === 'TransferLeader';
+  };
+  const leaderless = problemsOf(world).vacant.filter(({ id }) => !isMoving(id));
   const [first] = leaderless;
   if (first === undefined) return null;
   const since = issued?.at ?? 0;
@@ -390,7 +397,8 @@ function repaired(world: World, node: NodeId | null): Narration | null {
         world.replicas[store]?.[id]?.leader !== leaderOf(world, id)?.store,
     );
   const catchUp = t('A store that was away learns who leads from the next heartbeat.');
-  if (regions.some(lags)) return narrating('returning', 'wait', claims)(what, catchUp);
+  if (!hasLoad(world) && regions.some(lags))
+    return narrating('returning', 'wait', claims)(what, catchUp);
   const leader = regions.length === 1 ? leaderOf(world, regions[0]?.id ?? 0) : null;
   if (!isFullyUp || leader === null) return narrating('back', 'rest', claims)(what, catchUp);
   const { store, region } = leader;

@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import type { RateLimit } from '../../state/bottleneck.ts';
 import { instantAt, type Query } from '../../topics/journal/search.ts';
 import { bottleneckOf, currentVerdict } from '../../topics/traffic/bottleneck.ts';
-import { trafficLoad } from '../../topics/traffic/loads.ts';
+import { hasOnlyRequests, trafficLoad } from '../../topics/traffic/loads.ts';
 import { breakdownOf } from '../../topics/traffic/wait-breakdown.ts';
 import { withoutPeriod } from '../../topics/wording/line.ts';
 import { narrateDiagnosis, narrateBottleneck } from '../narrator/bottlenecks.ts';
@@ -20,9 +20,13 @@ import {
   activeLinkFaults,
 } from './causes/obstacles.ts';
 import { lastLoadCommand } from './causes/requests.ts';
+import { whyOperation } from './clients/operation.ts';
 
 export function whyTraffic(query: Query): Explanation {
   const { world } = query;
+  // The diagnosis knows only the stages of raw requests. Under Requests, one slow request shows where the time goes.
+  const slowest = world.traffic.seconds.findLast(({ done }) => done > 0)?.slowest ?? null;
+  if (slowest !== null && hasOnlyRequests(world)) return whyOperation(query, slowest);
   const measured = bottleneckOf(world);
   // Use the diagnosis on screen, not the latest measurement, so that the explanation matches the headline.
   const verdict = currentVerdict(world);

@@ -26,3 +26,6 @@ export const isHeavy = (world: StableWorld): boolean =>
 
 /** Whether the cluster has more messages than anyone can follow at real speed. */
 export const isBusy = (world: StableWorld): boolean => isHeavy(world) || requestsOf(world) !== null;
+
+export const hasOnlyRequests = (world: StableWorld): boolean =>
+  world.traffic.demand.rate === requestsOf(world)?.rate;
