@@ -30,12 +30,16 @@ test.beforeEach(async ({ page }) => {
   await run(page, 'wait 4s', ...settings.map((it) => `config set ${it}`), 'load traffic 30/s');
 });
 
-test('each control on the traffic card issues one command, on a desktop and on a phone', async ({
+test('each change of the traffic issues one command, on a desktop and on a phone', async ({
   page,
 }) => {
   const button = (name: string) =>
-    page.locator('.traffic-card, .traffic-sheet').getByRole('button', { name, exact: true });
-  const click = (name: string) => linesOf(page, () => button(name).click());
+    page.locator('.requests-card, .requests-sheet').getByRole('button', { name });
+  const click = (name: string) =>
+    linesOf(page, async () => {
+      await button('Kind of requests').click();
+      await page.getByRole('menuitemradio', { name, exact: true }).click();
+    });
   const slider = page.getByRole('slider', { name: 'Requests a second' });
   const byKeys = async (): Promise<void> => {
     await slider.focus();
@@ -43,19 +47,19 @@ test('each control on the traffic card issues one command, on a desktop and on a
     await page.keyboard.up('ArrowRight');
   };
   expect(await linesOf(page, byKeys)).toEqual(['load traffic 60/s']);
-  const byDrag = () => slider.dragTo(button('one key'), { steps: 8 });
+  const byDrag = () => slider.dragTo(button('Kind of requests'), { steps: 8 });
   expect(await linesOf(page, byDrag)).toEqual(['load traffic 200/s']);
   expect(await click('reads')).toEqual(['load traffic 200/s --reads 100%']);
   expect(await click('all replicas')).toEqual(['load traffic 200/s --reads 100% --path any']);
   expect(await click('writes')).toEqual(['load traffic 200/s']);
-  expect(await click('Stop the traffic')).toEqual(['load stop']);
-  expect(await click('Start the traffic')).toEqual(['load traffic 200/s']);
+  expect(await linesOf(page, () => slider.press('Home'))).toEqual(['load stop']);
+  expect(await click('writes')).toEqual(['load traffic 200/s']);
   await run(page, 'load traffic 7/s --reads 30%');
-  await expect(button('30% reads')).toHaveAttribute('aria-pressed', 'mixed');
+  await expect(button('Kind of requests')).toContainText('30% reads');
   await expect(slider).toHaveAttribute('aria-valuetext', '7 a second');
 
   await page.setViewportSize({ width: 390, height: 740 });
-  await button('Change the traffic').click();
+  await button('Requests: 7 a second').click();
   expect(await click('one key')).toEqual(['load traffic 7/s --reads 30% --keys one']);
   expect(await axeFindings(page, page.getByRole('dialog'))).toEqual([]);
   await button('Close').click();

@@ -38,10 +38,10 @@ for (const [device, viewport] of [
     await expect(button(page, /^zoe,/).first()).toBeInViewport({ ratio: 1 });
     expect(await axeFindings(page)).toEqual([]);
     await press(page, /^Kill zoe’s leader/, 'Both changed. No money is lost.');
-    await expect(button(page, /^Take the course/)).toBeInViewport({ ratio: 1 });
+    await expect(button(page, /^Turn on Requests/)).toBeInViewport({ ratio: 1 });
     await expect(button(page, /^ann,/)).toHaveCount(3);
     await expect(button(page, /^zoe, 340/)).toHaveCount(2, SLOW);
-    for (const link of ['Send your own transactions', 'See it under traffic'])
+    for (const link of ['Take the course', 'Send your own transactions', 'See it under traffic'])
       await expect(button(page, link)).toBeInViewport({ ratio: 1 });
     await button(page, 'Play on by yourself').click();
     await expect(button(page, 'Two at once')).toBeInViewport({ ratio: 1 });

@@ -34,8 +34,9 @@ async function expectCluster(
   await page.evaluate(() => window.lab.stop());
   // The only link in these tests shares a run of Traffic.
   const isTraffic = name === 'Traffic' || name === 'From a link';
-  await expect(action(page, 'Traffic')).toHaveText(isTraffic ? 'Leave Traffic' : 'Traffic');
-  await expect(action(page, 'Traffic')).toHaveAttribute('aria-pressed', `${isTraffic}`);
+  await expect(page.locator('.requests-traffic')).toHaveText(
+    isTraffic ? 'Leave Traffic' : 'Traffic',
+  );
   expect(new URL(page.url()).searchParams.has('traffic')).toBe(isTraffic);
 }
 
@@ -50,7 +51,7 @@ test('Traffic and the user’s cluster each keep their state and speed, however 
   for (const line of ['put mine 1', 'begin', 'put open 1', 'speed 40ms']) await run(page, line);
   const hash = () => page.evaluate(() => window.lab.hash());
   const left = await hash();
-  await action(page, 'Traffic').click();
+  await page.locator('.requests-traffic').click();
   await expectCluster(page, 'Traffic', { ...REAL_TIME, playing: true, cluster: { seed: 7 } });
   await expect(page).toHaveTitle('Traffic · Loom');
   await action(page, 'Add a store').click();
@@ -68,11 +69,11 @@ test('Traffic and the user’s cluster each keep their state and speed, however 
   await expectCluster(page, 'Traffic', REAL_TIME);
   await showView(page, 'Keys');
   await reload(page);
+  await showView(page, 'Cluster');
   await expectCluster(page, 'Traffic', REAL_TIME);
   expect(await recording()).toContain('"s4"');
   const load = () => page.evaluate(async () => (await window.lab.state()).clients['c1']?.load);
   expect(await load()).not.toBeNull();
-  await showView(page, 'Cluster');
   await fromClusterMenu(page, 'Start over');
   expect(await recording()).not.toContain('"s4"');
   expect((await page.evaluate(() => window.lab.clusters.list())).clusters).toHaveLength(2);
@@ -86,7 +87,7 @@ test('Traffic and the user’s cluster each keep their state and speed, however 
       performance.now = () => now() + ahead;
       return window.lab.play();
     });
-    await expect(noticeBar(page)).toContainText('Traffic stopped by itself');
+    await expect(noticeBar(page)).toContainText('Time stopped by itself');
     await expect(story(page)).not.toContainText('You stopped');
     await button(page, 'Go on').click();
     await expectCluster(page, 'Traffic', { playing: true });
@@ -135,9 +136,8 @@ test('four clicks show a cluster scaling and then failing to, and the other tool
   await page.setViewportSize(SIZES[1]);
   await click(button(page, 'Try growing keys'), 8);
   await expect(headline).toHaveText('Every new key lands in the last Region.');
-  await expect(button(page, 'growing keys')).toHaveAttribute('aria-pressed', 'true');
-
-  await click(button(page, 'all keys'), 3);
+  await button(page, 'Kind of requests: writes · growing keys').click();
+  await click(page.getByRole('menuitemradio', { name: 'all keys' }), 3);
   await click(action(page, 'Kill a leader'), 1);
   await expect(headline).toHaveText(/^S\d is down/);
   await click(story(page).getByRole('button', { name: /^Undo/ }), 1);

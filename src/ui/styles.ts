@@ -48,6 +48,7 @@ import './views/cluster/grid/cards.css';
 import './views/cluster/grid/grid.css';
 import './views/cluster/topics.css';
 import './views/cluster/traffic/traffic.css';
+import './views/cluster/requests/requests.css';
 import './screens/workbench/bench.css';
 import './app/palette/palette.css';
 import './panels/job-frame/job.css';

@@ -16,7 +16,7 @@ const KEYS = (process.env['LOOM_TRAFFIC_KEYS'] ?? 'all,growing,one').split(',');
 const SPEED = process.env['LOOM_TRAFFIC_SPEED'] ?? '1s';
 
 const SCALE_OUT = ['split-at-leader r1 dan gus joe max sam', 'join s4', 'join s5', 'join s6'];
-const CONTROLS = '.traffic-controls';
+const CONTROLS = '.requests-fields';
 /** Clicks are randomly timed, so that they hit every phase of the engine's work. */
 const CLICKS_APART_MS = 600;
 
@@ -116,7 +116,9 @@ async function atTopRate(browser: Browser): Promise<Measurement[]> {
   const rng = newRng(7, 'clicks');
   const times: number[] = [];
   while (times.length < 3 * SECONDS) {
-    await controls.getByText(times.length % 2 === 0 ? 'reads' : 'writes', { exact: true }).hover();
+    await controls.getByRole('button', { name: /^Kind of requests/ }).click();
+    const name = times.length % 2 === 0 ? 'reads' : 'writes';
+    await page.getByRole('menuitemradio', { name, exact: true }).hover();
     const click = await controls.evaluateHandle(timeNextClick);
     await page.mouse.down();
     await page.waitForTimeout(below(rng, CLICKS_APART_MS));
@@ -136,7 +138,7 @@ async function atTopRate(browser: Browser): Promise<Measurement[]> {
 function timeNextClick(controls: Element): { readonly ms: Promise<number> } {
   const time = async (): Promise<number> => {
     const { timeStamp } = await new Promise<Event>((clicked) =>
-      controls.addEventListener('click', clicked, { once: true }),
+      document.addEventListener('pointerup', clicked, { once: true, capture: true }),
     );
     await new Promise<void>((answered) => {
       const observer = new MutationObserver(() => {

@@ -7,7 +7,7 @@ import { noticesNow } from '../platform/notices.ts';
 import { WorldSource } from '../state/cluster/world-source.ts';
 import { stopIdleTraffic } from './idle-traffic.ts';
 
-test('only endless traffic stops, five minutes after a person or a program last acted', async () => {
+test('only endless traffic and Requests stop, five minutes after a person or a program last acted', async () => {
   const page = new EventTarget();
   vi.stubGlobal('navigator', {});
   vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
@@ -32,8 +32,12 @@ test('only endless traffic stops, five minutes after a person or a program last 
   await lab.run('put a 1');
   expect(await runsAfter(4)).toBe(true);
   expect(await runsAfter(1)).toBe(false);
-  expect(noticesNow().at(-1)?.text).toMatch(/^Traffic stopped by itself/);
+  expect(noticesNow().at(-1)?.text).toMatch(/^Time stopped by itself/);
   await lab.play();
   expect(await runsAfter(0)).toBe(true);
   expect(noticesNow()).toEqual([]);
+  for (const line of ['load stop', 'requests keys 2/s'])
+    expect(await lab.run(line)).toMatchObject({ ok: true });
+  expect(await runsAfter(0)).toBe(true);
+  expect(await runsAfter(6)).toBe(false);
 });

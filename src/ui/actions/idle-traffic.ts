@@ -1,8 +1,9 @@
-// Pauses simulated traffic when the user is inactive, before it drains the battery or fills up browser storage. It pauses
-// the clock instead of issuing a command, so the run is unchanged and resumes with its queues intact.
+// Pauses traffic and Requests when the user is inactive, before they drain the battery or fill up browser storage. It
+// pauses the clock instead of issuing a command, so the run is unchanged and resumes with its queues intact.
 
 import { t } from '../../language/translate.ts';
 import type { World } from '../../projections/state/world.ts';
+import { isRequestsLoad } from '../../tikv/client/load.ts';
 import { wallClock } from '../clock/wall-clock.ts';
 import { closeNotice, showNotice } from '../platform/notices.ts';
 import type { Live } from '../state/cluster/live.ts';
@@ -18,11 +19,14 @@ const INPUT_EVENTS = [
 ];
 const TOPIC = 'idle-traffic';
 
-/** Checks that all running loads are endless traffic. Other loads must not be paused, because scripts expect them to finish. */
+/** Checks that all running loads are endless traffic or Requests. Other loads must not be paused, because scripts expect them to finish. */
 function hasOnlyEndlessTraffic({ clients }: World): boolean {
   const loads = Object.values(clients).flatMap(({ load }) => load?.load ?? []);
   return (
-    loads.length > 0 && loads.every(({ kind, duration }) => kind === 'traffic' && duration === null)
+    loads.length > 0 &&
+    loads.every(
+      (load) => (load.kind === 'traffic' || isRequestsLoad(load)) && load.duration === null,
+    )
   );
 }
 
@@ -46,7 +50,7 @@ export function stopIdleTraffic({ session, source }: Live): void {
       showNotice({
         topic: TOPIC,
         icon: 'pause',
-        text: t('Traffic stopped by itself after five minutes without a touch.'),
+        text: t('Time stopped by itself after five minutes without a touch.'),
         buttons: [{ label: t('Go on'), isMain: true, run: () => session.play() }],
       });
     },

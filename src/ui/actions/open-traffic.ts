@@ -19,6 +19,7 @@ import { whenRunning, type Live } from '../state/cluster/live.ts';
 import { closeSheet } from '../state/selection/panels.ts';
 import { DESELECTED, reportFailure, setViewer } from '../state/selection/viewer-store.ts';
 import { noteTraffic, trafficOptions } from '../state/view/page-memory.ts';
+import { noteArrival } from '../state/view/traffic-arrival.ts';
 import { startOver } from './cluster-files.ts';
 import { goToTraffic, showNotOpened } from './cluster-screen.ts';
 import { stopIdleTraffic } from './idle-traffic.ts';
@@ -59,6 +60,7 @@ function switchTo(live: Live, toTraffic: boolean, isWanted = (): boolean => true
     closeSheet();
     const done = await session.switchCluster(toTraffic ? trafficOptions() : null);
     if (!done.ok) return showNotOpened(toTraffic ? t('Traffic') : t('your cluster'), done.reason);
+    if (toTraffic) noteArrival(live.source);
     if (toTraffic || wasPlaying) session.play();
     if (toTraffic) offerStartOver(live);
   };

@@ -3,7 +3,7 @@
 import { clippedToLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
-import { LOAD_TXN } from '../../../tikv/client/load.ts';
+import { isRequestsLoad, LOAD_TXN } from '../../../tikv/client/load.ts';
 import { spaceOfRequest, isPlain } from '../../../tikv/client/request.ts';
 import { SECOND, type Micros, type NodeId } from '../../../tikv/ids.ts';
 import { backOffShort } from '../../topics/clients/failure-words.ts';
@@ -24,6 +24,8 @@ import { txnState } from '../../topics/transactions/transaction.ts';
 import { isOutOfReach, lockWaits, silentNode } from './client-waits.ts';
 import { clipBytes } from './entry-label.ts';
 import { saying, type ActorCaption, type ClientCard, type ClientStep } from './parts.ts';
+import { sendingCaption } from './senders-card.ts';
+import { requestsOf } from '../../topics/requests/requests.ts';
 import { keysNamed } from '../../topics/transactions/stages.ts';
 import {
   failureNote,
@@ -50,7 +52,8 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
   const found = client && workOf(world, client, now);
   const work: ClientWork = found ?? { ...NO_WORK, ...saying(t('is idle')), phase: 'idle' };
   // A finished transaction stays on the card for a long time. If the client is now cut off, say that instead.
-  const isAtRest = !found || (work.startTs !== null && client.open.length === 0);
+  const isAtRest =
+    !found || found.phase === 'sending' || (work.startTs !== null && client.open.length === 0);
   const stopped = status === 'paused' ? t('is paused') : t('is down');
   const fault = status === 'up' ? isAtRest && cutWords(world, node) : stopped;
   // Show “no answer” only for a running client. A paused client may have an answer that it has not read yet.
@@ -99,14 +102,20 @@ function workOf(
     userOps.find(({ request }) => !isPlain(request)) ?? userOps.at(-1) ?? ended.findLast(isUserOp);
   const endedAt = operation === undefined ? -Infinity : (operation.endedAt ?? Infinity);
   const txn = world.transactions.list.findLast(
-    ({ client, name, begunAt }) =>
-      client === node && name !== LOAD_TXN && (name !== SETUP_TXN || begunAt <= endedAt),
+    ({ client, name, begunAt, lastOp }) =>
+      client === node &&
+      name !== LOAD_TXN &&
+      !isLoadOp(lastOp) &&
+      (name !== SETUP_TXN || begunAt <= endedAt),
   );
   if (world.program?.client === node && world.program.newest.sentAt > endedAt)
     return programWork(world, world.program.newest);
-  const isOld =
-    endedAt <= Math.max(now - RESULT_SHOWN_FOR, load?.since ?? 0) && txn?.endedAt !== null;
+  const requests = requestsOf(world);
+  const since = (load ?? requests)?.since ?? 0;
+  const isOld = endedAt <= Math.max(now - RESULT_SHOWN_FOR, since) && txn?.endedAt !== null;
   if (load !== null && (isOld || operation === undefined)) {
+    if (isRequestsLoad(load.load))
+      return { ...NO_WORK, ...sendingCaption(load.load, 1), phase: 'sending' };
     const kind = loadName(load.load);
     const { rate } = load.load;
     return {
@@ -117,7 +126,8 @@ function workOf(
     };
   }
   if (operation === undefined || (isOld && isLoadOp(ended.at(-1)?.op ?? 0))) return null;
-  if (isOutdated(world, operation)) return null;
+  // Requests soon change the keys, so an old result would mislead.
+  if ((isOld && requests !== null) || isOutdated(world, operation)) return null;
   if (isStaleRead(operation.request)) return staleWork(world, operation);
   if (txn !== undefined && belongsTo(operation, txn)) return withoutSetup(txnWork(world, txn), txn);
   return operation.request.type === 'move' && operation.to === null && endedAt === Infinity

@@ -8,6 +8,8 @@ import type { World } from '../../state/world.ts';
 import { clientCard } from './client-card.ts';
 import type { ClientCard, ReplicaMove } from './parts.ts';
 import { pdCard } from './pd-card.ts';
+import { remarksUnderLoad } from './load-remarks.ts';
+import { sendersCard } from './senders-card.ts';
 import { FRESH_FOR } from './store-keys.ts';
 import { storesOverview, type Overview } from './stores-overview.ts';
 import { zoneGroups } from './zone-groups.ts';
@@ -50,11 +52,14 @@ export function overviewOf(world: World, now: Micros, visible: VisibleNodes = 'a
     clients: visible === 'stores' ? [] : clients,
     pd: visible === 'all' || isPdNotable ? pd : null,
   };
+  const senders = sendersCard(world, clients);
   const members = shown.pd === null ? [] : pdMembers(world);
   return {
     ...stores,
     ...shown,
     ...zoneGroups(world, stores, [...shown.clients.map(({ node }) => node), ...members]),
+    senders,
+    ...(senders && { remarks: remarksUnderLoad(stores) }),
     moves: movesAt(world, now),
     inUse: clients.flatMap(({ keys }) => keys.map(({ space, key }) => boundOf(space, key))),
     isAboutTransaction: isAboutTransaction(world, clients),

@@ -129,8 +129,11 @@ export interface ClientCard extends ActorCaption {
   /** The name to display on the card. It defaults to the node's id. */
   readonly name?: string;
   readonly status: NodeStatus;
-  /** A busy card's words keep changing, and an idle one has nothing to say. The others show a result or a fault. */
-  readonly phase?: 'busy' | 'idle' | undefined;
+  /**
+   * A busy card's words keep changing, and an idle one has nothing to say. A sending one only runs Requests. The
+   * others show a result or a fault.
+   */
+  readonly phase?: 'busy' | 'idle' | 'sending' | undefined;
   /** The start timestamp of the transaction that `steps` describes, or null if there is none. */
   readonly startTs: number | null;
   /** The steps of the client's request or transaction, at most five. The list is empty before the first request. */
@@ -146,6 +149,14 @@ export interface ClientCard extends ActorCaption {
   readonly awaits?: readonly { readonly store: NodeId; readonly region: RegionId }[];
   /** The keys that the client's request or transaction uses. */
   readonly keys: readonly MapKey[];
+}
+
+export const isSending = ({ phase }: ClientCard): boolean => phase === 'sending';
+
+/** The card that the clients of Requests share. */
+export interface SendersCard extends ActorCaption {
+  /** The number of locked keys, or null if the load takes no locks. */
+  readonly locked: number | null;
 }
 
 export interface PdCard extends ActorCaption {

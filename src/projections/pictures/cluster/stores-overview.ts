@@ -7,7 +7,7 @@ import { isAlive } from '../../topics/cluster/selectors.ts';
 import { replicaStatus, type ReplicaStatus } from '../../topics/raft/replica-status.ts';
 import type { World } from '../../state/world.ts';
 import { storeGroupsOf, type StoreGroups } from './store-groups.ts';
-import type { ClientCard, ReplicaMove, PdCard, RegionRemark } from './parts.ts';
+import type { ClientCard, ReplicaMove, PdCard, RegionRemark, SendersCard } from './parts.ts';
 import { regionRemarks } from './remarks.ts';
 import { lockedRegions } from './replica-keys.ts';
 import { replicaTableOf, type PictureRange } from './ranges.ts';
@@ -20,6 +20,7 @@ export interface Overview extends StoreGroups {
   /** Whether a transaction is the subject, in which case keys get more room than logs. */
   readonly isAboutTransaction?: boolean;
   readonly clients: readonly ClientCard[];
+  readonly senders?: SendersCard | undefined;
   readonly pd: PdCard | null;
   readonly moves?: readonly ReplicaMove[];
   readonly ranges: readonly PictureRange[];

@@ -103,8 +103,9 @@ function senderOf(world: World): TrafficSender | null {
   return { client, status, load: shown?.load ?? null, isRunning, skipped };
 }
 
-function skippedRate(world: World): number {
+export function skippedRate(world: World): number {
   const loads = Object.values(world.clients).flatMap(({ load }) => load ?? []);
+  if (loads.length === 0) return 0;
   // Report 0 right after a workload starts, so that the previous one's skipped requests do not appear with the new rate.
   if (loads.some(({ since }) => since > (world.traffic.current.second - 1) * SECOND)) return 0;
   const { skipped } = measureTraffic(world, 1);

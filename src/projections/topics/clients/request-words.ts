@@ -125,9 +125,12 @@ export function touchedKeysWords(request: ClientRequest): string {
   return 'key' in request ? shown(request.key) : '';
 }
 
+export const trafficKeysName = (keys: NonNullable<Load['keys']>): string =>
+  ({ all: t('all keys'), growing: t('growing keys'), one: t('one key') })[keys];
+
 function trafficWords(load: Load): string {
   const { reads, keys: which, path } = trafficOptions(load);
-  const keys = { all: t('all keys'), growing: t('growing keys'), one: t('one key') }[which];
+  const keys = trafficKeysName(which);
   if (reads === 0) return t('writes to {keys}', { keys });
   const requests =
     reads === 100

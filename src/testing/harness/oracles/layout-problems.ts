@@ -41,7 +41,11 @@ const wholeOf = ({ layout: { plan } }: DrawnCluster): Box => ({ ...plan, x: 0, y
 /** The clients and PD that have a card. Under traffic, a phone leaves out the idle ones. */
 function actorsOf({ overview, layout }: DrawnCluster): string[] {
   const { clients, pd, traffic } = overview;
-  const ids = [...clients.map(({ node }) => node), ...(pd === null ? [] : [idOf.pd])];
+  const ids = [
+    ...clients.map(({ node }) => node),
+    ...(pd === null ? [] : [idOf.pd]),
+    ...(layout.boxes.has(idOf.control) ? [idOf.control] : []),
+  ];
   if (traffic === undefined) return ids;
   return [...ids.filter((id) => layout.boxes.has(id)), ...[traffic.sender?.client ?? []].flat()];
 }

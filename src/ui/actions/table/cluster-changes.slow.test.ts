@@ -65,9 +65,10 @@ test('each change works, or says why it would not', async () => {
   expect(action('gc')?.unavailable).toMatch(/No key has/);
   expect(await press('split:r1', '2s')).toContain('Region 1 split at bob.');
   expect(await press('add-store', '1s')).toContain('You added S4.');
-  expect(await press('load', '1s')).toMatch(/c1 made \d+ requests/);
-  expect(action('load')?.label).toBe('Stop writing');
-  await press('load', '5s');
+  expect(action('stop-load')).toBeUndefined();
+  await runAll(lab, ['try load', 'wait 1s']);
+  await press('stop-load', '5s');
+  expect(lab.world.clients['c1']?.load).toBeNull();
   const held = mapRegions(lab.world).filter(({ stores }) => stores.includes('s1')).length;
   expect(costWords(lab.world, 'retire', 's1').sentence).toMatch(`PD moves its ${held} replica`);
   await applyTool(lab, 'retire', 's1');

@@ -7,14 +7,14 @@ import { needsPdWords } from '../../../projections/topics/pd/pd-group-words.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
 import { nextClient } from '../../../sim/commands/nodes.ts';
-import type { NodeId } from '../../../tikv/ids.ts';
+import { isRequestsLoad } from '../../../tikv/client/load.ts';
 import { nodeStatusOf } from '../../state/cluster/world-queries.ts';
 import { freshSeed } from '../fresh-seed.ts';
 import { goToBank } from '../open-bank.ts';
 import { issueAll } from '../apply-tool.ts';
 import { placed, type Action, type ActionDef } from './action.ts';
 import { noClient } from '../key-requests.ts';
-import { tryActions, tryEntry } from './try-actions.ts';
+import { requestsActions, tryActions } from './try-actions.ts';
 import { switchStaleReads } from '../../../projections/explanations/actions/offer.ts';
 import { advice } from '../../../projections/topics/wording/advice.ts';
 
@@ -23,7 +23,6 @@ type Availability = Pick<Action, 'hint' | 'commands' | 'unavailable'>;
 /** Returns the cluster-wide actions. “Open the bank” is omitted in a lesson, which is tied to its own cluster. */
 export function clusterChanges(world: World, isInScene: boolean): Action[] {
   const heading = t('Change the cluster');
-  const writer = Object.values(world.clients).find(({ load }) => load !== null)?.node;
   const repairs = repairAll(world);
   const hasStaleReads = world.settings['resolved-ts.enable'];
   const bank: ActionDef = {
@@ -35,10 +34,7 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
   };
   const changes = placed('cluster', 'change', {
     'add-client': { label: t('Add a client'), icon: 'add', ...addClient(world) },
-    load:
-      writer === undefined
-        ? { label: t('Write many keys'), icon: 'send', ...tryEntry(world, { type: 'load' }) }
-        : { label: t('Stop writing'), icon: 'pause', ...stopLoad(world, writer) },
+    'stop-load': stopLoad(world),
     bank: isInScene ? null : bank,
     gc: { label: t('Collect old versions'), verbs: ['gc'], icon: 'trash', ...collect(world) },
     'stale-reads': {
@@ -72,13 +68,24 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
       run: (live) => issueAll(live, [{ type: 'reseed', seed: freshSeed() }]),
     },
   });
-  return [...tryActions(world), ...changes.map((action) => ({ ...action, heading }))];
+  return [
+    ...tryActions(world),
+    ...requestsActions(world),
+    ...changes.map((action) => ({ ...action, heading })),
+  ];
 }
 
-function stopLoad(world: StableWorld, client: NodeId): Availability {
-  if (nodeStatusOf(world, client) === 'up') return { commands: [{ type: 'load-stop', client }] };
+/** Stops a load that was started in the console. Requests have their own control. */
+function stopLoad(world: StableWorld): ActionDef | null {
+  const client = Object.values(world.clients).find(
+    ({ load }) => load && !isRequestsLoad(load.load),
+  )?.node;
+  if (client === undefined) return null;
+  const entry = { label: t('Stop the load'), icon: 'pause' } as const;
+  if (nodeStatusOf(world, client) === 'up')
+    return { ...entry, commands: [{ type: 'load-stop', client }] };
   const paused = t('{client} is paused.', { client });
-  return { unavailable: paragraph([paused, advice('resume', t('Resume it first.'))]) };
+  return { ...entry, unavailable: paragraph([paused, advice('resume', t('Resume it first.'))]) };
 }
 
 const hasOldVersions = untilChange(({ transactions }) =>

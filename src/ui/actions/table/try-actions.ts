@@ -6,6 +6,15 @@ import { t } from '../../../language/translate.ts';
 import { offerOf } from '../../../projections/explanations/actions/offers.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { TryRequest } from '../../../projections/explanations/actions/offer.ts';
+import {
+  lastRequestsChoice,
+  REQUESTS_CHOICES,
+  REQUESTS_DEFAULT_RATE,
+  requestsChoiceHint,
+  requestsChoiceName,
+  requestsOf,
+  type RequestsChoice,
+} from '../../../projections/topics/requests/requests.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
 import { openTransactions } from '../open-transactions.ts';
@@ -76,6 +85,36 @@ export const tryActions = (world: World): Action[] =>
       run: ({ session }) => void runTry(session, type),
     };
   });
+
+/** The palette's entries for the Requests control. A choice keeps the rate of Requests that are running. */
+export function requestsActions(world: World): Action[] {
+  const running = requestsOf(world);
+  const action = (id: string, label: string, choice: RequestsChoice, rate: number): Action => {
+    const request = { type: 'requests', choice, rate } as const;
+    const line = printTry(request);
+    return {
+      id: `requests-${id}`,
+      label,
+      hint: rate > 0 ? requestsChoiceHint(choice) : undefined,
+      icon: rate > 0 ? 'send' : 'pause',
+      place: 'own',
+      section: 'change',
+      keywords: ['requests', 'load'],
+      line,
+      get unavailable() {
+        return tryEntry(world, request).unavailable;
+      },
+      run: ({ session }) => void runLine(session, line),
+    };
+  };
+  const rate = running?.rate ?? REQUESTS_DEFAULT_RATE;
+  return [
+    ...REQUESTS_CHOICES.map((choice) =>
+      action(choice, t('Requests: {kind}', { kind: requestsChoiceName(choice) }), choice, rate),
+    ),
+    action('off', t('Requests off'), lastRequestsChoice(world), 0),
+  ];
+}
 
 export const everyOrderAction = (): Action => ({
   id: 'every-order',

@@ -12,7 +12,7 @@ test.each([
   [['kill pd1', 'wait 3s'], 'Bring PD back'],
   [['wait 3s', 'cut s1 s2', 'pause s3'], 'Bring S3 back'],
   [['wait 3s', 'cut s1 s2'], 'Heal the network'],
-  [['wait 3s', 'load append 1/s for 1s', 'wait 100ms'], 'Stop writing'],
+  [['wait 3s', 'load append 1/s for 1s', 'wait 100ms'], 'Stop the load'],
   [['wait 3s', 'destroy s2', 'kill s3', 'wait 3s'], 'Bring S3 back'],
   [['wait 3s', 'destroy s2', 'destroy s3', 'wait 3s'], expect.stringMatching(/^Recover/)],
 ])('after %j the suggestion is %s', async (lines, label) => {

@@ -48,6 +48,6 @@ export function tryNext(
   )
     return undefined;
   return clusterChanges(world, false).find(
-    (action) => action.id === 'load' && challengeBan(world, action) === null,
+    (action) => action.id === 'stop-load' && challengeBan(world, action) === null,
   );
 }

@@ -8,7 +8,7 @@ import { lastCommands, queryOf } from '../../../testing/dom/learner-page.ts';
 const openFirst = (): Promise<DomPage> => openPage('?seed=1&storage=memory', { localStorage: {} });
 const actOf = (page: DomPage): string => page.texts('.tour-acts [aria-current]').join();
 
-test('the big button leads through the four acts, and then to the course', async () => {
+test('the big button leads through the four acts, and then to Requests', async () => {
   const page = await openFirst();
   expect(page.has('Start over')).toBe(false);
 
@@ -29,7 +29,7 @@ test('the big button leads through the four acts, and then to the course', async
   await page.click(/^Kill .*’s leader/);
   await page.lab.stop();
   await page.run('wait 8s');
-  expect(page.texts('.tour-links button')).toHaveLength(6);
+  expect(page.texts('.tour-links button')).toHaveLength(7);
 
   await page.click(/^Take the course/);
   expect(queryOf(page)).toBe('course');
@@ -42,6 +42,11 @@ test('the big button leads through the four acts, and then to the course', async
   await page.click('Send your own transactions');
   expect(queryOf(page)).toBe('bench=transactions');
   expect(page.text('Steps')).toContain('Commit');
+
+  await page.click('Loom');
+  await page.click(/^Turn on Requests/);
+  expect(queryOf(page)).toBe('bench');
+  expect(page.texts('.requests-rate, .requests-choice')).toEqual(['5 a second', 'transfers']);
 });
 
 test('after K kills the leader, the links explain that act or start over', async () => {

@@ -17,6 +17,7 @@ import { openFromTour } from '../../actions/lesson/exit-links.ts';
 import { replayRun, useSharedHistory } from '../../actions/lesson/replay-run.ts';
 import { openTransactions } from '../../actions/open-transactions.ts';
 import { TRY_ICONS } from '../../actions/try-icons.ts';
+import { openList } from '../../navigation/navigate.ts';
 import { useLive, useLiveModel, useModel } from '../../state/cluster/live.ts';
 import { hasActions } from '../../state/cluster/world-queries.ts';
 import { type NextWords, TourFooter } from './opening-parts.tsx';
@@ -60,7 +61,7 @@ function wordsOf(step: TourStep, isPlaying: boolean): NextWords {
     case 'stuck':
       return { icon: 'restart', label: t('Start over'), hint: step.reason };
     case 'end':
-      return { icon: 'book', label: t('Take the course'), hint: t('Learn why all of this works') };
+      return { icon: 'send', label: t('Turn on Requests'), hint: t('Clients keep moving money') };
   }
 }
 
@@ -84,6 +85,7 @@ export function TourLinks({ visit: { act, step } }: { readonly visit: TourView }
   const isEnd = step?.type === 'end';
   const startOver = (): void => void startTourOver(live.session);
   const links = [
+    isEnd && { words: t('Take the course'), go: () => openList() },
     isEnd && { words: t('Send your own transactions'), go: openTransactions },
     isEnd && { words: t('Play on by yourself'), go: () => chooseScreen('bench') },
     isEnd && { words: t('See it under traffic'), go: goToTraffic },

@@ -3,10 +3,11 @@
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { printTry } from '../../../lab/commands/print-try-request.ts';
 import { tourOf, type TourStep } from '../../../projections/explanations/actions/tour.ts';
+import { REQUESTS_RATE_MAX } from '../../../projections/topics/requests/requests.ts';
 import { startOver } from '../../actions/cluster-files.ts';
+import { chooseScreen } from '../../actions/cluster-screen.ts';
 import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { act, runLine } from '../../actions/tools.ts';
-import { openList } from '../../navigation/navigate.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { DESELECTED, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 
@@ -15,7 +16,6 @@ let hold: 'off' | 'armed' | 'holding' = 'off';
 let isStepping = false;
 
 export async function takeStep({ session, source }: Live, step: TourStep): Promise<void> {
-  if (step.type === 'end') return openList();
   if (step.type === 'stuck') return startTourOver(session);
   if (step.type === 'recover') return setViewer({ recovery: step.recovery });
   // Ignore further clicks, because the button keeps its label until the cluster has answered.
@@ -24,7 +24,13 @@ export async function takeStep({ session, source }: Live, step: TourStep): Promi
   try {
     if (step.type === 'command') await act(session, step.command);
     else if (step.type === 'watch') source.lookBack.backToNow();
-    else {
+    else if (step.type === 'end') {
+      chooseScreen('bench');
+      await runLine(
+        session,
+        printTry({ type: 'requests', choice: 'transfers', rate: REQUESTS_RATE_MAX }),
+      );
+    } else {
       if (step.request.type === 'move') hold = 'armed';
       await runLine(session, printTry(step.request));
     }

@@ -17,6 +17,7 @@ import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 import { ClusterPicture } from '../../views/cluster/cluster-picture.tsx';
 import type { PictureOptions } from '../../views/cluster/parts/picture-options.ts';
 import { Totals } from '../../views/cluster/account-totals.tsx';
+import { useControl } from '../../views/cluster/use-control.ts';
 import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
 import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
 import { placeOnProjector } from './projector-scale.ts';
@@ -59,6 +60,7 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
   const options = withPointed(baseOptions, pointed);
   const { region, cast } = options;
   const traffic = useTraffic(options);
+  const control = useControl(options);
   const { topic } = traffic ?? options;
   // In a small cluster, recompute the scale in step with the animation. The first Region split adds a column to the
   // picture, and if the scale shrank any later, a key would briefly disappear for lack of room.
@@ -67,7 +69,7 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
     (world, now) =>
       placeOnProjector(
         overviewOn(topic, world, overviewOf(world, now, cast)),
-        options,
+        { ...options, control },
         { ...wall, foot: footerHeight },
         { isBrief, traffic },
       ),
@@ -78,7 +80,7 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
       options.detail,
       options.prefersRing,
       options.keys,
-      options.canSteer,
+      control,
       wall,
       footerHeight,
       isBrief,

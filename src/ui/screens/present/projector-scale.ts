@@ -23,6 +23,8 @@ const NARROW_GRID = { width: 500, row: 92 };
 const BESIDE_TEXT = { x: 428, width: 844 };
 const FULL_WIDTH = { x: 8, width: 1264 };
 
+type SlideOptions = PictureOptions & Pick<LayoutSpace, 'control'>;
+
 export interface ProjectorPlacement {
   readonly box: Box;
   readonly scale: number;
@@ -32,14 +34,14 @@ export interface ProjectorPlacement {
 
 export function placeOnProjector(
   overview: Overview,
-  options: PictureOptions,
+  options: SlideOptions,
   area: Size & { readonly foot?: number },
   { isBrief, traffic }: { readonly isBrief: boolean; readonly traffic: TrafficParts | null },
 ): ProjectorPlacement {
   const unit = unitOf(area);
   const height = area.height / unit - 44 - (area.foot ?? 0);
   const ring =
-    options.prefersRing && options.cast === 'stores'
+    options.prefersRing && !options.control && options.cast === 'stores'
       ? planRing(overview, { ...FULL_WIDTH, height })
       : null;
   const isAcross = isBrief && ring?.stores.length === 3 && !ring.tear;
@@ -52,13 +54,13 @@ export function placeOnProjector(
 export function scaleIn(
   box: Size,
   overview: Overview,
-  options: PictureOptions,
+  options: SlideOptions,
   traffic: TrafficParts | null,
 ): number {
   const fits = (scale: number): boolean => {
-    const { detail = 'usual', canSteer } = options;
-    const space = { width: box.width / scale, height: box.height / scale, detail, canSteer };
-    const ring = options.prefersRing && !traffic ? planRing(overview, space) : null;
+    const { detail = 'usual', control } = options;
+    const space = { width: box.width / scale, height: box.height / scale, detail, control };
+    const ring = options.prefersRing && !traffic && !control ? planRing(overview, space) : null;
     if (ring === null) return fitsAsGrid(overview, space, options, traffic);
     return ring.height <= space.height && boxIn(ring.boxes, ring.stores[0] ?? '').width >= 150;
   };

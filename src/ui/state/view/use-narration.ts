@@ -2,7 +2,8 @@
 
 import { transferPrompt } from '../../../projections/explanations/narrator/accounts.ts';
 import { narration, useNarratorVersion } from './narration.ts';
-import { useModel } from '../cluster/live.ts';
+import { arrivalHeadline, useArrival } from './traffic-arrival.ts';
+import { useLive, useModel } from '../cluster/live.ts';
 import { usePinned } from './use-view.ts';
 import { useBrokenInvariants } from './use-violations.ts';
 import { useViewWords } from '../selection/view-words.ts';
@@ -14,13 +15,17 @@ export function useNarrator(): HeadlineText {
   const broken = useBrokenInvariants();
   const pinned = usePinned();
   const narratorVersion = useNarratorVersion();
+  const { source } = useLive();
+  const arrival = useArrival();
   return useModel(
     (world, now) => {
+      const greeting = arrivalHeadline(source, world, now);
+      if (greeting !== null) return greeting;
       const { what, then, kind, claims } = narration(world, now, broken);
       const prompt = transferPrompt(world, now, pinned, kind);
       return prompt === null ? { what, then, claims } : { what: prompt, then: null, claims: [] };
     },
-    [broken, pinned, narratorVersion],
+    [source, arrival, broken, pinned, narratorVersion],
   );
 }
 

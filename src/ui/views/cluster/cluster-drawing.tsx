@@ -9,7 +9,7 @@ import { useShownStep } from '../../state/selection/why-marks.ts';
 import { usePreviewedLoss } from '../controls/previewed-loss.ts';
 import type { Costs } from './costs.ts';
 import { handleClick } from './handle-click.ts';
-import { isNarrow } from './layout/layout.ts';
+import { boxIn, idOf, isNarrow, type LayoutSpace } from './layout/layout.ts';
 import { pictureLinesOf, type DrawnCluster } from './layout/lines.ts';
 import { LineLayer } from './parts/line-layer.tsx';
 import { MessageLayer } from './parts/message-layer.tsx';
@@ -28,6 +28,7 @@ interface Props extends Omit<DrawnCluster, 'routes'> {
   readonly shape: PictureShape;
   readonly opening: OpenColumns;
   readonly options: PictureOptions;
+  readonly control: LayoutSpace['control'];
   readonly traffic: TrafficParts | null;
   /** Whether too much is happening to draw messages and timers. */
   readonly isBusy: boolean;
@@ -35,7 +36,7 @@ interface Props extends Omit<DrawnCluster, 'routes'> {
 }
 
 export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactNode {
-  const { overview, layout, shape, opening, options, traffic, isBusy } = props;
+  const { overview, layout, shape, opening, options, control, traffic, isBusy } = props;
   const { plan, cards } = layout;
   const hasNumbers = plan.detail === 'numbers';
   const live = useLive();
@@ -77,7 +78,10 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
     >
       <div className="cluster-ground" />
       {extras && <extras.Actors {...drawn} />}
-      {traffic && <traffic.ClientsCard {...drawn} canSteer={options.canSteer === true} />}
+      {traffic && <traffic.ClientsCard {...drawn} />}
+      {extras && control && (
+        <extras.ControlCard box={boxIn(layout.boxes, idOf.control)} steers={control} />
+      )}
       <TopicFaces value={extras}>
         <shape.Stores
           {...drawn}

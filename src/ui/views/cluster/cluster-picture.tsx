@@ -16,12 +16,13 @@ import { px } from '../../drawing/place.ts';
 import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { ClusterDrawing } from './cluster-drawing.tsx';
 import { cardHolder, HOLD_TIMES } from './held-cards.ts';
-import type { PicturePlan } from './layout/layout.ts';
+import type { LayoutSpace, PicturePlan } from './layout/layout.ts';
 import type { PictureOptions } from './parts/picture-options.ts';
 import type { OpenColumns, PictureShape } from './parts/picture-shape.ts';
 import { planRing } from './ring/ring-layout.ts';
 import { RING } from './ring/ring-stores.tsx';
 import { useAttention, type Attention } from './use-attention.ts';
+import { useControl } from './use-control.ts';
 import { useExtras } from './use-extras.ts';
 import { useGlide } from './use-glide.ts';
 import { useTableKeys } from './use-table-keys.ts';
@@ -35,7 +36,8 @@ const isLarge = ({ regions }: World): boolean => Object.keys(regions).length > 1
 export const ClusterPicture = memo(function ClusterPicture(
   props: PictureOptions & Size,
 ): ReactNode {
-  const { width, height, cast, clients, favorsLeaders, hasCorner, canSteer, prefersRing } = props;
+  const { width, height, cast, clients, favorsLeaders, hasCorner, prefersRing } = props;
+  const control = useControl(props);
   // Under load, `traffic` is a module that draws rates instead of keys. `extras` and `tools` are null until they load.
   const traffic = useTraffic(props);
   const { topic } = traffic ?? props;
@@ -62,8 +64,8 @@ export const ClusterPicture = memo(function ClusterPicture(
   const from = Math.round(zoom.start * count);
   const to = Math.min(count, Math.round((zoom.start + zoom.share) * count));
   const planned = useMemo(() => {
-    const size = { width, height, detail, hasCorner, canSteer };
-    const ring = prefersRing && !traffic ? planRing(overview, size) : null;
+    const size = { width, height, detail, hasCorner, control };
+    const ring = prefersRing && !traffic && !control ? planRing(overview, size) : null;
     if (ring !== null) return { plan: ring, shape: RING, open: [] };
     if (extras === null) return null;
     const ranges = overview.ranges.filter(
@@ -78,7 +80,7 @@ export const ClusterPicture = memo(function ClusterPicture(
     height,
     detail,
     hasCorner,
-    canSteer,
+    control,
     prefersRing,
     favorsLeaders,
     traffic,
@@ -107,10 +109,11 @@ export const ClusterPicture = memo(function ClusterPicture(
           <PlannedPicture
             {...planned}
             overview={overview}
-            setting={`${width} ${height} ${source.history} ${to - from < count && from}`}
+            setting={`${width} ${height} ${control} ${source.history} ${to - from < count && from}`}
             attention={attention}
             openColumn={openColumn}
             options={props}
+            control={control}
             traffic={traffic}
             isBusy={isBusy}
             isThrottled={isThrottled}
@@ -129,6 +132,7 @@ interface PlannedProps extends Pick<OpenColumns, 'open' | 'openColumn'> {
   readonly setting: string;
   readonly attention: Attention;
   readonly options: PictureOptions;
+  readonly control: LayoutSpace['control'];
   readonly traffic: TrafficParts | null;
   readonly isBusy: boolean;
   readonly isThrottled: boolean;
@@ -196,6 +200,7 @@ function PlannedPicture(props: PlannedProps): ReactNode {
       shape={shape}
       opening={opening}
       options={options}
+      control={props.control}
       traffic={traffic}
       isBusy={props.isBusy}
       isGliding={plan !== props.plan}

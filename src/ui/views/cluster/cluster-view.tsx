@@ -15,6 +15,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { ClusterPicture } from './cluster-picture.tsx';
+import { useControl } from './use-control.ts';
 import { useLessonOptions } from './use-lesson-options.ts';
 import type { PictureTopic } from '../../../projections/pictures/cluster/topics/topic.ts';
 import { useScreenKind } from '../../components/use-size.ts';
@@ -42,15 +43,23 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
     keys,
     hasCorner,
     canSteer: true,
+    // The bank is about its own accounts, and a lesson's topic about its own story.
+    offersRequests: !isBank && lesson.canSteer === undefined && topicOptions.topic === undefined,
     favorsLeaders: isBank,
     ...lesson,
     ...topicOptions,
   };
   const hasTraffic = useTraffic(options) !== null;
+  const hasControl = useControl(options) !== undefined;
   const clusterHead = topicOptions.topic?.heading ? (
     <TopicHeader topic={topicOptions.topic} />
   ) : (
-    <ClusterHeader phone={phone} isInCorner={hasCorner} hasTraffic={hasTraffic} />
+    <ClusterHeader
+      phone={phone}
+      isInCorner={hasCorner}
+      hasTraffic={hasTraffic}
+      hasControl={hasControl}
+    />
   );
   // The first lessons have no title, because they have not introduced the word “Region” yet.
   const usualHead =
@@ -87,10 +96,11 @@ interface Props {
   readonly phone: boolean;
   readonly isInCorner: boolean;
   readonly hasTraffic: boolean;
+  readonly hasControl: boolean;
 }
 
 /** The title above the picture. */
-function ClusterHeader({ phone, isInCorner, hasTraffic }: Props): ReactNode {
+function ClusterHeader({ phone, isInCorner, hasTraffic, hasControl }: Props): ReactNode {
   const count = useModel(countRegions);
   // A phone needs the height for the picture.
   if (phone) return null;
@@ -98,7 +108,7 @@ function ClusterHeader({ phone, isInCorner, hasTraffic }: Props): ReactNode {
     <PictureHead
       isInCorner={isInCorner}
       title={
-        <span className={hasTraffic ? 'above-traffic' : undefined}>
+        <span className={hasControl ? 'below-strip' : hasTraffic ? 'above-traffic' : undefined}>
           {t('{count, plural, one {# Region} other {# Regions}}', { count })}
         </span>
       }

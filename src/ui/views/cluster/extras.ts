@@ -5,5 +5,6 @@ export { planGrid } from './grid/grid-layout.ts';
 export { GRID } from './grid/grid-stores.tsx';
 export { Actors } from './parts/actors.tsx';
 export { CheckAbove, PrintedFace, SmallFace } from './parts/topic-faces.tsx';
+export { ControlCard } from './requests/control-card.tsx';
 export { ringLines } from './ring/ring-lines.ts';
 export { RingSides } from './ring/ring-sides.tsx';

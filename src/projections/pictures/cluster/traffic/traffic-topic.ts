@@ -5,14 +5,10 @@ import { t } from '../../../../language/translate.ts';
 import type { World } from '../../../state/world.ts';
 import { measureTraffic } from '../../../topics/traffic/measure.ts';
 import type { CardModel } from '../cards.ts';
-import type { Remark } from '../parts.ts';
+import { remarksUnderLoad } from '../load-remarks.ts';
 import type { PictureTopic } from '../topics/topic.ts';
 import { trafficPicture } from '../traffic-picture.ts';
 import { copiesWordings, servesWordings, workRemarks } from './traffic-words.ts';
-
-/** Whether to show a Region's status label while traffic runs. “Hot” is shown only if the Region has most of the load. */
-const isWorthShowing = ({ kind, share = 0 }: Remark, ranges: number): boolean =>
-  kind === 'hot' ? ranges > 1 && share > 0.6 : kind !== 'new';
 
 /**
  * Returns alternative labels for a replica's rate in the last second. Its card shows the first one that fits. Work that
@@ -33,8 +29,8 @@ export const TRAFFIC: PictureTopic = {
   name: 'load',
   overview(world, usual) {
     const traffic = trafficPicture(world);
-    const remarks = Object.entries(usual.remarks)
-      .filter(([, remark]) => isWorthShowing(remark, usual.ranges.length))
+    const remarks = Object.entries(remarksUnderLoad(usual))
+      .filter(([, remark]) => remark.kind !== 'new')
       .map(([region, remark]) => [
         region,
         remark.kind === 'hot' ? { ...remark, words: t('hot Region {region}', { region }) } : remark,

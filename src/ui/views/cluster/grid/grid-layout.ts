@@ -19,6 +19,7 @@ import {
 import { labelWidth } from '../layout/routes.ts';
 import { LEAST_WIDTH } from './card-space.ts';
 import { columnWidths, NO_COLUMNS, type WantedColumns } from './column-widths.ts';
+import { planControlStrip } from './control-strip.ts';
 import { actorsBySide, fitsInOneLine, planStrip, STRIP } from './strip-layout.ts';
 
 /** The height of a column's head: its name, its meter, and its state or the indexes of its log. */
@@ -40,7 +41,7 @@ export interface GridOptions {
   readonly ranges?: readonly PictureRange[];
   readonly wanted?: WantedColumns;
   readonly favorsKeys?: boolean | undefined;
-  /** Replaces the usual strip of clients and PD. */
+  /** Replaces the usual strip of clients and PD, unless the picture has the Requests control. */
   readonly planActors?: ((overview: Overview, size: LayoutSpace) => ActorsPlan) | undefined;
 }
 
@@ -63,17 +64,27 @@ const groupsHeight = ({ groups, groupedBy }: Overview, caption = CAPTION): numbe
     ? 0
     : groups.length * caption + (groups.length - 1) * GROUP_GAP[groupedBy] + 4;
 
-function stripOf(overview: Overview, size: LayoutSpace, x: number, right: number): ActorsPlan {
-  const area = { x, y: isNarrow(size.width) ? 2 : 6, width: right - x };
+function stripOf(overview: Overview, size: LayoutSpace, right: number): ActorsPlan {
+  const { control, hasCorner } = size;
+  const narrow = isNarrow(size.width);
+  const margin = narrow ? 6 : 24;
+  const indent = hasCorner ? 24 + NAME_WIDTH.usual + 8 : margin;
+  const x = control ? margin : indent;
+  const area = { x, y: narrow ? 2 : 6, width: right - x };
   const stores = overview.heads.length;
   const free = size.height - STRIP.twoLines - 100 - groupsHeight(overview);
-  const isCramped =
-    !fitsInOneLine(overview, area.width) && free >= stores * (isNarrow(size.width) ? 54 : 48);
-  const narrow = isNarrow(size.width);
+  const isCramped = !fitsInOneLine(overview, area.width) && free >= stores * (narrow ? 54 : 48);
   const hasTwoLines = isCramped || free >= stores * (narrow ? ROW.upright : ROW.highest + 20);
   // A card's button lies inside its border.
-  const oneLine = narrow ? ROW.touchable + 2 : STRIP.oneLine;
-  return planStrip(overview, { ...area, height: hasTwoLines ? STRIP.twoLines : oneLine });
+  const oneLine = narrow ? STRIP.low : STRIP.oneLine;
+  if (!control)
+    return planStrip(overview, { ...area, height: hasTwoLines ? STRIP.twoLines : oneLine });
+  return planControlStrip(overview, {
+    area: { ...area, height: STRIP.low },
+    indent,
+    spareHeight: free - STRIP.oneLine,
+    control,
+  });
 }
 
 function rowHeights(
@@ -118,14 +129,15 @@ export function planGrid(
   const narrow = isNarrow(size.width);
   const left = linkMargin(overview, narrow);
   const right = size.width - (narrow ? 4 : 16);
-  const stripLeft = size.hasCorner ? 24 + NAME_WIDTH.usual + 8 : narrow ? 6 : 24;
   // A partition puts each client beside its own side's caption, so that it is plain what the client can reach.
   const sideWidth = right - left - SIDE_HEAD.caption;
   const sides = traffic || sideWidth < 300 ? null : actorsBySide(overview, sideWidth);
   const caption = sides === null ? CAPTION : SIDE_HEAD.height;
-  const actors =
-    sides === null
-      ? (options.planActors?.(overview, size) ?? stripOf(overview, size, stripLeft, right - 2))
+  const inStrip = sides === null ? overview : { ...overview, clients: [], pd: null };
+  const actors = size.control
+    ? stripOf(inStrip, size, right - 2)
+    : sides === null
+      ? (options.planActors?.(overview, size) ?? stripOf(overview, size, right - 2))
       : { boxes: [], bottom: size.hasCorner ? 12 : 4 };
   // A note may lie on the border of the last row's cards.
   const footer = traffic?.cost ? COST_NOTE + 4 : 10;

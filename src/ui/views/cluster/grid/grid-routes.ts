@@ -59,7 +59,7 @@ export function gridRoutes(layout: Layout): Routes {
   function fromAbove(from: NodeId, to: NodeId, x: number, end: Point): Lane {
     const actor = isStore(from) ? to : from;
     const card = boxIn(boxes, actor);
-    // The card of the client that sends the traffic spans the picture, so its lines drop straight from it.
+    // The card of the client that sends the traffic may be above the column, and its line then drops straight down.
     const isAbove = plan.topic === 'load' && x > card.x && x <= card.x + card.width;
     const start = { ...bottomOf(card), ...(isAbove && { x }) };
     const lane = [...steppedPath(start, laneBelow(plan, actor), { x, y: end.y }), end];

@@ -23,6 +23,9 @@ const ACTOR_PADDING = 10;
 const INSETS = 2 * ACTOR_PADDING + 2;
 const STEP_GAP = 4;
 
+/** The widths on the card of the clients of Requests: of each one's name, of their caption, and of the count of locks. */
+export const SENDERS = { name: 32, caption: 124, locks: 106 };
+
 const actorHeight = ({ width, height }: Size): number =>
   height < 560 || isNarrow(width) ? 60 : 76;
 

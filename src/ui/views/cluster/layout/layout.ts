@@ -15,6 +15,9 @@ export type Boxes = ReadonlyMap<string, Box>;
 /** Builds the ids of the layout's boxes. A node's box (for a store, its whole frame) uses the node's id. */
 export const idOf = {
   pd: 'planner',
+  control: 'control',
+  /** The card around the clients of Requests. */
+  senders: 'senders',
   column: (startKey: Bytes): string => `column/${startKey}`,
   /** The caption above a zone or a side of a partition. */
   group: (place: number): string => `group/${place}`,
@@ -28,7 +31,8 @@ export const tileIds = ({ store, parts }: CardModel): string[] =>
 export interface LayoutSpace extends Size {
   readonly detail?: CardDetail;
   readonly hasCorner?: boolean | undefined;
-  readonly canSteer?: boolean | undefined;
+  /** The load that the Requests control steers, if the picture has the control. */
+  readonly control?: 'requests' | 'traffic' | undefined;
 }
 
 export interface ActorsPlan {

@@ -3,7 +3,8 @@
 import { pairs, sort } from 'd3';
 import { t } from '../../../../language/translate.ts';
 import { isRoutine, messageStyle } from '../../../../projections/pictures/cluster/message-style.ts';
-import type { Tone } from '../../../../projections/pictures/cluster/parts.ts';
+import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
+import { isSending, type Tone } from '../../../../projections/pictures/cluster/parts.ts';
 import type { Flight } from '../../../../projections/state/messages.ts';
 import type { World } from '../../../../projections/state/world.ts';
 import { messageLabel } from '../../../../projections/topics/network/message-label.ts';
@@ -45,6 +46,21 @@ export function isStoreErrand(
   return (
     heldAt === null && /^(tso|report-)/.test(type) && stores.some((it) => it === from || it === to)
   );
+}
+
+/**
+ * Returns a test for the messages that Requests send all the time: their clients' calls, and the replication in every
+ * Region that no request of the user's is waiting for.
+ */
+export function routineOfRequests({ senders, clients }: Overview): (flight: Flight) => boolean {
+  if (senders === undefined) return () => false;
+  const sending = clients.filter(isSending).map(({ node }) => node);
+  const awaited = clients.flatMap(({ awaits = [] }) => awaits.map(({ region }) => region));
+  return ({ kind, from, to, region, heldAt }) =>
+    heldAt === null &&
+    (kind === 'append' || kind === 'append-answer'
+      ? !awaited.some((each) => each === region)
+      : sending.includes(from) || sending.includes(to));
 }
 
 interface Gap {

@@ -2,7 +2,11 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import type { ClientCard, PdCard } from '../../../../projections/pictures/cluster/parts.ts';
+import {
+  isSending,
+  type ClientCard,
+  type PdCard,
+} from '../../../../projections/pictures/cluster/parts.ts';
 import { nodeName, series } from '../../../../projections/state/format.ts';
 import { PD_NODE } from '../../../../tikv/ids.ts';
 import { useScreenKind } from '../../../components/use-size.ts';
@@ -13,15 +17,17 @@ import { boxIn, idOf, type Boxes } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
 import { StoreCard } from '../../../drawing/store-card.tsx';
 import { namesOf, styleOf } from './place.ts';
+import { Senders } from './senders.tsx';
 import { useSelectedNode } from './store-frames.tsx';
 
 /** Cards narrower than this omit their static labels. */
 const MIN_WIDTH = 124;
 
-export const Actors = ({ overview: { clients, pd }, layout }: DrawnCluster): ReactNode => (
+export const Actors = ({ overview: { clients, senders, pd }, layout }: DrawnCluster): ReactNode => (
   <div role="group" aria-label={t('Clients and the placement driver')}>
     {clients
       .filter(({ node }) => layout.boxes.has(node))
+      .filter((client) => !(isSending(client) && layout.boxes.has(idOf.senders)))
       .map((client) => (
         <Client
           key={client.node}
@@ -30,6 +36,9 @@ export const Actors = ({ overview: { clients, pd }, layout }: DrawnCluster): Rea
           isPlain={layout.plan.detail === 'plain'}
         />
       ))}
+    {senders && layout.boxes.has(idOf.senders) && (
+      <Senders card={senders} clients={clients.filter(isSending)} boxes={layout.boxes} />
+    )}
     {pd !== null && layout.boxes.has(idOf.pd) && <Pd pd={pd} boxes={layout.boxes} />}
   </div>
 );
@@ -48,9 +57,8 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
   const startTs = useScreenKind().phone || shown.length === 0 ? null : client.startTs;
   const isSelected = useSelectedNode() === node;
   const isInline = isOneLine(box);
+  const showsPrompt = !useInScene() && client.phase === 'idle' && box.width >= MIN_WIDTH;
   const isChip = caption === '' && shown.length === 0;
-  const showsPrompt =
-    !useInScene() && steps.length === 0 && status === 'up' && !isLow(box) && box.width >= MIN_WIDTH;
   const does = series([doing, ...(startTs === null ? steps.map(({ words }) => words) : [])]);
   const title = t('Client {name}', { name });
   const showsTitle =
@@ -92,7 +100,7 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
           className="actor-head ellipsis"
           style={start > 0 && !isChip ? { width: start } : undefined}
         >
-          <strong>{showsTitle ? title : name}</strong> {caption}
+          <strong>{showsTitle ? title : name}</strong> {!(showsPrompt && isInline) && caption}
         </span>
         {startTs === null && (showsPrompt || shown.length > 0) && (
           <span className="actor-steps">

@@ -20,6 +20,7 @@ import {
   isTick,
   messageOf,
   positionsAt,
+  routineOfRequests,
 } from '../layout/message-places.ts';
 import { pathOf } from '../layout/routes.ts';
 import { Tip } from './line-layer.tsx';
@@ -69,6 +70,9 @@ export function MessageLayer(props: Props): ReactNode {
     // Under traffic, heartbeats would be lost among the requests.
     (isCrowded && isTick(flight)) ||
     (isGrid && !hasTool && !isInScene && isStoreErrand(flight, layout.plan.stores));
+  // While time runs, the pills of Requests would hide the logs and locks that they change.
+  const isOfRequests = routineOfRequests(props.overview);
+  const isQuiet = (flight: Flight): boolean => isTick(flight) || isOfRequests(flight);
   const routine = useRef<readonly Flight[]>([]);
   const { flights } = useVisible(NOTHING, (now) => {
     const all = (visibility.messages ? source.world.flights : []).filter(
@@ -79,8 +83,8 @@ export function MessageLayer(props: Props): ReactNode {
         progressOf(flight, now) !== null,
     );
     // While time runs, ticks are animated outside React. When it is paused, they are selectable like any other message.
-    routine.current = all.filter(isTick);
-    const drawn = (visibility.playing ? all.filter((flight) => !isTick(flight)) : all)
+    routine.current = all.filter(isQuiet);
+    const drawn = (visibility.playing ? all.filter((flight) => !isQuiet(flight)) : all)
       .toSorted((a, b) => rankOf(a) - rankOf(b))
       .slice(0, DRAWN_MAX);
     const key = drawn.map((it) => `${it.id} ${it.arrivesAt} ${it.doomed?.since}`).join();

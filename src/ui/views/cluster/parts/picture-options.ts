@@ -38,8 +38,10 @@ export interface PictureOptions {
   readonly textBox?: Box | undefined;
   /** Whether to keep showing key tiles under load, instead of replacing them with rates. */
   readonly keepsTiles?: boolean;
-  /** Whether the clients' card has traffic controls. Otherwise it only describes the load. */
+  /** Whether the picture has the Requests control once Requests or traffic have run. */
   readonly canSteer?: boolean;
+  /** Whether a picture that can steer has that control from the start. */
+  readonly offersRequests?: boolean;
   readonly hasMessages?: boolean;
   /** While time is stopped, only the messages that pass this filter are drawn. */
   readonly isMeant?: (flight: Flight) => boolean;

@@ -1,33 +1,24 @@
-// Draws the card of the client that sends the load, with its controls.
+// Draws the card of the client that sends the load. Clicks and tools on its label apply to that client.
 
 import type { ReactNode } from 'react';
+import { t } from '../../../../language/translate.ts';
 import { senderWords } from '../../../../projections/pictures/cluster/traffic/traffic-words.ts';
-import { lazily } from '../../../components/lazy-component.ts';
-import { Loading } from '../../../components/loading.tsx';
 import { StoreCard } from '../../../drawing/store-card.tsx';
-import { boxIn, isNarrow } from '../layout/layout.ts';
+import { boxIn, idOf, isNarrow } from '../layout/layout.ts';
 import type { DrawnCluster } from '../layout/lines.ts';
 import { styleOf } from '../parts/place.ts';
-import { SenderName } from './sender-name.tsx';
+import { useSelectedNode } from '../parts/store-frames.tsx';
 import { Skipped } from './skipped.tsx';
-import { controlLines } from './traffic-layout.ts';
 
-const TrafficControls = lazily(() => import('./traffic-controls.tsx'), 'TrafficControls');
-
-type Props = DrawnCluster & { readonly canSteer: boolean };
-
-export function ClientsCard({ overview, layout: { plan, boxes }, canSteer }: Props): ReactNode {
+export function ClientsCard({ overview, layout: { plan, boxes } }: DrawnCluster): ReactNode {
+  const selected = useSelectedNode();
   const sender = overview.traffic?.sender;
   if (!sender) return null;
-  const { client, status, load } = sender;
+  const { client, status, load, isRunning, skipped } = sender;
   const { width } = boxIn(plan.boxes, client);
-  const label = (
-    <>
-      <SenderName client={client}>{senderWords(sender)}</SenderName>
-      <Skipped rate={sender.skipped} isShort={isNarrow(width)} />
-    </>
-  );
-  const lines = controlLines(width, load);
+  const hasControl = boxes.has(idOf.control);
+  // The control already says what traffic is sent, and how much of it is skipped.
+  const isSteered = hasControl && load?.kind === 'traffic' && isRunning && status === 'up';
   return (
     <StoreCard
       look={status}
@@ -35,14 +26,18 @@ export function ClientsCard({ overview, layout: { plan, boxes }, canSteer }: Pro
       className="actor traffic-card"
       style={styleOf(boxIn(boxes, client))}
       data-names={`client:${client}`}
+      data-small={(hasControl && (!isSteered || width < 170)) || undefined}
     >
-      {canSteer && status === 'up' && load !== null ? (
-        <Loading whileLoading={label}>
-          <TrafficControls {...sender} load={load} lines={lines} />
-        </Loading>
-      ) : (
-        label
-      )}
+      <button
+        type="button"
+        className="traffic-sender"
+        title={t('Client {name}', { name: client })}
+        aria-pressed={selected === client}
+        data-node={client}
+      >
+        {isSteered ? t('{client} sends the traffic', { client }) : senderWords(sender)}
+      </button>
+      {!hasControl && <Skipped rate={skipped} isShort={isNarrow(width)} />}
     </StoreCard>
   );
 }

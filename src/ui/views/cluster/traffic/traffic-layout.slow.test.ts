@@ -11,7 +11,7 @@ import { pileOf } from './traffic-layout.ts';
 test('no row or column moves with the load, and nothing overlaps as the cluster grows', async () => {
   const lab = await labOf(7, TRAFFIC_CLUSTER);
   const drawnOn = (size = SCREENS[0]!) =>
-    laidOut(lab.world, { ...size, canSteer: true }, { topic: TRAFFIC });
+    laidOut(lab.world, { ...size, control: 'traffic' }, { topic: TRAFFIC });
   await runAll(lab, ['wait 4s', 'load traffic 10/s']);
   const calm = drawnOn().layout.plan.boxes;
   for (const line of ['load traffic 200/s --reads 100', 'load stop', 'load traffic 5/s']) {

@@ -1,8 +1,7 @@
-// Lays out what only traffic has: the clients' card with its controls, and a queue's pile. No size depends on a rate or a
+// Lays out what only traffic has: the wide clients' card of a picture without the control, and a queue's pile. No size depends on a rate or a
 // queue, so nothing moves as the numbers change.
 
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
-import type { Load } from '../../../../tikv/client/load.ts';
 import type { Point } from '../../../drawing/geometry.ts';
 import { planStrip } from '../grid/strip-layout.ts';
 import { isNarrow, marginOf, type ActorsPlan, type LayoutSpace } from '../layout/layout.ts';
@@ -11,23 +10,14 @@ const TOUCH_TARGET = 44;
 /** The width that the picture's title and links take up in the first line. */
 const CORNER = 230;
 
-/** The number of lines that the controls need, or 0 if they open in a bottom sheet. */
-export function controlLines(width: number, load: Load | null): number {
-  // With a mix of reads and writes, the two buttons also show percentages, which takes more width.
-  const available = width - ((load?.reads ?? 0) % 100 > 0 ? 70 : 0);
-  if (load?.kind !== 'traffic' || available < 590) return 0;
-  return available < 960 ? 2 : 1;
-}
-
 /** Whether to draw PD and the clients that send no load. A phone shows them only when they have something to report. */
-function showsOthers({ clients, pd, faults }: Overview, { width, canSteer }: LayoutSpace): boolean {
-  const members = pd === null ? [] : pd.members.length > 0 ? pd.members : [pd];
-  // A picture without controls belongs to a lesson, so always show PD if the lesson included it.
+function showsOthers({ clients, pd, faults }: Overview, { width }: LayoutSpace): boolean {
+  // This picture belongs to a lesson, so always show PD if the lesson included it.
   return (
     !isNarrow(width) ||
-    (!canSteer && pd !== null) ||
+    pd !== null ||
     clients.some(({ steps }) => steps.length > 0) ||
-    [...clients, ...members].some(
+    clients.some(
       ({ node, status }) => status !== 'up' || faults.some((it) => [it.from, it.to].includes(node)),
     )
   );
@@ -44,9 +34,7 @@ export function planActors(overview: Overview, size: LayoutSpace): ActorsPlan {
   const y = Math.max(others.bottom, size.hasCorner ? line.y + line.height : 0) + 4;
   const sender = overview.traffic?.sender;
   if (!sender) return { ...others, bottom: y };
-  let height = size.canSteer ? 42 : 34;
-  if (size.canSteer && controlLines(width, sender.load) === 2) height = 78;
-  else if (narrow) height = size.canSteer ? 56 : TOUCH_TARGET;
+  const height = narrow ? TOUCH_TARGET : 34;
   return { boxes: [...others.boxes, [sender.client, { x, y, width, height }]], bottom: y + height };
 }
 
