@@ -64,6 +64,7 @@ import type { ImportedRecording } from './start-recording.ts';
 import { dumpUnder } from '../storage/stored-rows.ts';
 import { reportWaiting } from '../protocol/database-requests.ts';
 import { DamagedData, reasonOf } from '../protocol/open-database.ts';
+import { resumeLoads } from './resume-loads.ts';
 
 const DONE: Done = { ok: true };
 
@@ -373,10 +374,7 @@ export class ClusterSwitcher {
         const move = { historyStore, from: databases, generation: next.generation };
         if (!(await finishMove(this.#cluster, move, freshStart)))
           await this.#cluster.reopen(entry, databases, freshStart);
-        if (entry.isTraffic || entry.resumesTraffic)
-          await (await import('./choose-traffic.ts')).restartTraffic(this.#cluster, entry);
-        if (this.#cluster.running?.lab.world.traffic.lastRequests)
-          await (await import('./resume-requests.ts')).resumeRequests(this.#cluster);
+        await resumeLoads(this.#cluster, entry);
         this.#cluster.left.delete(entry.id);
       });
     } catch (error) {

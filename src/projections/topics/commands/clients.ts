@@ -57,7 +57,17 @@ export const clientCommands: WordsTable<ClientsCommand['type']> = {
     clause: 'bold',
     button: ({ client }, world) =>
       world.clients[client]?.load ? t('Change the load') : t('Start the load'),
-    whatIf: null,
+    whatIf: ({ load }, { isYou }) =>
+      isRequestsLoad(load)
+        ? {
+            noun: t('the requests'),
+            does: t('{isYou, select, true {ask} other {asks}} for {load}', {
+              isYou,
+              load: loadWords(load),
+            }),
+            done: t('asked for {load}', { load: loadWords(load) }),
+          }
+        : null,
   },
   'load-stop': {
     line: ({ client, isShared }, { actor }) =>
