@@ -23,6 +23,7 @@ import { disksOf, restartCluster } from './restart-cluster.ts';
 import { DisksDiffer } from '../storage/lost-disks.ts';
 import { SessionDb } from '../storage/session-db.ts';
 import { noLocks } from '../storage/locks.ts';
+import { worldOf } from '../../testing/fixtures/world-of.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 const cluster = { stores: 3, clients: 1, settings: {} };
@@ -266,7 +267,8 @@ test('disks that contradict the history are noticed, and a new history begins fr
 
 test('a history that begins from the disks keeps what was tuned', async () => {
   const at = await newStoredCluster();
-  const live = await startNew(at, { edition: NEWEST_EDITION, seed: 5, cluster }, newEnv());
+  const before: JournalRecord[] = [];
+  const live = await startNew(at, { edition: NEWEST_EDITION, seed: 5, cluster }, newEnv(before));
   await live.conductor.give({ type: 'tune', control: 'region-size', value: 96 });
   await live.conductor.give({
     type: 'config-set',
@@ -280,8 +282,9 @@ test('a history that begins from the disks keeps what was tuned', async () => {
   const stored = must(await session.read(1), 'the stored session');
   const disks = await disksOf(at, stored, newEnv().locks);
   const next: StoredCluster = { session, entry: { ...at.entry, generation: 2 } };
-  const anew = await startFromDisks(next, { stored, disks }, newEnv());
-  expect(anew.lab.world.settings).toEqual(live.lab.world.settings);
+  const after: JournalRecord[] = [];
+  const anew = await startFromDisks(next, { stored, disks }, newEnv(after));
+  expect(worldOf({ records: after }).settings).toEqual(worldOf({ records: before }).settings);
   expect(anew.conductor.recording().commands.map(({ command }) => command.type)).toEqual([
     'tune',
     'tune',

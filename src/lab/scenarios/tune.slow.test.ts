@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { storyOf } from '../../projections/explanations/story/story.ts';
+import { timerSpans } from '../../projections/pictures/figures/election/timer-spans.ts';
 import { settingsInUse } from '../../projections/state/pd.ts';
 import { leaderOf, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import { TRAFFIC_CLUSTER } from '../../projections/topics/traffic/traffic-cluster.ts';
@@ -95,6 +96,19 @@ test('stores that were down or paused, or that join later, use the new timeout',
   const lines = ['partition s1|s2|s3|s4|s5', 'wait 900ms'];
   const campaigns = await during(lab, lines, 'raft/became-pre-candidate');
   expect(new Set(campaigns.map(({ id }) => id.node)).size).toBe(5);
+});
+
+test('the Election figure draws each wait with the tick of its time', async () => {
+  const lab = await labAfter(['kill leader', 'wait 500ms', 'tune timeout 300ms', 'wait 2s']);
+  const run = { world: lab.world, records: lab.journal.since(0), now: lab.conductor.now };
+  const [first, ...later] = [...timerSpans(run, 1, () => true).values()]
+    .flat()
+    .flatMap((span) => (span.kind === 'wait' && span.end === 'ran-out' ? span : []))
+    .toSorted((a, b) => a.to - b.to);
+  expect(first?.length).toBeGreaterThanOrEqual(1_000_000);
+  expect(later.length).toBeGreaterThan(0);
+  for (const wait of later) expect(wait).toMatchObject({ deadline: wait.to });
+  expect(later.at(-1)?.length).toBeLessThan(600_000);
 });
 
 test('PD’s members keep their own timeout, even through a restart', async () => {
