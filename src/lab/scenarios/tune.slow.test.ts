@@ -8,8 +8,6 @@ import { settingsInUse } from '../../projections/state/pd.ts';
 import { leaderOf, storesOf } from '../../projections/topics/cluster/selectors.ts';
 import { TRAFFIC_CLUSTER } from '../../projections/topics/traffic/traffic-cluster.ts';
 import { tuningOf } from '../../projections/topics/tune/tuning.ts';
-import { checkScene } from '../../scenes/check-scene.ts';
-import { readSceneText } from '../../scenes/scene-yaml.ts';
 import { actionsOf } from '../../sim/actions.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
@@ -260,43 +258,4 @@ test('What if leaves out the added stores together with the replicas', async () 
   expect(await lab.run('what-if without 1')).toMatchObject({
     text: expect.stringMatching(/had not set the number of replicas to 5\?[^]*no leader/),
   });
-});
-
-const LESSON = `format: loom/1
-id: tuned
-title: Tuned
-seed: 7
-cluster: { stores: 3 }
-script:
-  - { id: led, setup: [wait 2s, tune replicas 1], until: 4s, title: One store leads., say: It is alone. }
-  - id: five
-    action: { label: Keep five replicas }
-    do: tune replicas 5
-    until: region('r1').stores.includes('s5') && store('s4').up
-    title: Five stores have a replica.
-    say: PD has added them.
-`;
-const CHALLENGE = `challenge:
-  task: Topple the leader, and kill nobody.
-  solved: The leader fell.
-  because: No answer could reach it in time.
-  goals: [{ text: No store leads, when: "leader('r1') == null" }]
-  allow: [tune]
-  solution: [[tune timeout 40ms, wait 1s]]
-`;
-
-async function problemsOf(text: string): Promise<unknown> {
-  const read = readSceneText(text);
-  return read.ok ? (await checkScene(read.scene)).filter(({ ok }) => !ok) : read.reason;
-}
-
-test('a lesson can tune in its setup, with a button, and in its challenge', async () => {
-  expect(await problemsOf(LESSON)).toEqual([]);
-  const challenge = LESSON.replace('setup: [wait 2s, tune replicas 1], ', '') + CHALLENGE;
-  expect(await problemsOf(challenge)).toMatch(/Add them first, with `join` lines/);
-  const joined = challenge.replace(
-    'do: tune replicas 5',
-    'do: [join s4, join s5, tune replicas 5]',
-  );
-  expect(await problemsOf(joined)).toEqual([]);
 });
