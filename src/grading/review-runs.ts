@@ -131,7 +131,7 @@ function approachOf(run: StudentRun): string {
 /** Describes a command without its store number, Region or key. */
 function kindOf(command: Command): string {
   if (command.type === 'config-set') return command.name;
-  if (command.type === 'tune') return `tune ${command.control}`;
+  if (command.type === 'tune') return command.control;
   if (command.type === 'pd') {
     const { request } = command;
     return 'name' in request ? `${request.type} ${request.name}` : request.type;

@@ -34,11 +34,15 @@ function tune(args: Args): LineAction {
   const token = args.withUnit(args.take('value', { type: 'words', words }));
   const value = valueOf(control, token.text);
   if (value !== null) return toAction({ type: 'tune', control, value });
-  const facts = { word: token.text, example: words[1] ?? '' };
+  const word = token.text;
+  const example = words[1] ?? '';
   throw new LineProblem(
     isTiming(control)
-      ? t('`{word}` is not a duration. Give a number and its unit, such as {example}.', facts)
-      : t('`{word}` is not a whole number. Try {example}.', facts),
+      ? t('`{word}` is not a duration. Give a number and its unit, such as {example}.', {
+          word,
+          example,
+        })
+      : t('`{word}` is not a whole number. Try {example}.', { word, example }),
     token,
   );
 }

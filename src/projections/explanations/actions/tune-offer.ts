@@ -26,7 +26,9 @@ export function tuneOffer(world: World, { control, value }: Tuning): ActionOffer
     pdLeader: world.settings['pd.members'] === 1 ? PD_NODE : pdLeader(world),
   });
   if (refusal !== null) return unavailable(refusalWords(refusal));
-  const plan = simplePlan(t('Sets {name} to {value}.', tuningWords(command)), [command]);
+  const words = tuningWords(command);
+  const hint = t('Sets {name} to {value}.', { name: words.name, value: words.value });
+  const plan = simplePlan(hint, [command]);
   if (control === 'delay' && !usesDefaultDelay(world))
     return unavailable(
       t(

@@ -77,18 +77,27 @@ export const settingCommands: WordsTable<SettingsCommand['type']> = {
     whatIf: null,
   },
   tune: {
-    line: (tuning, { actor }) =>
-      rich('<strong>{actor} set {name} to {value}</strong>', { actor, ...tuningWords(tuning) }),
+    line: (tuning, { actor }) => {
+      const { name, value } = tuningWords(tuning);
+      return rich('<strong>{actor} set {name} to {value}</strong>', { actor, name, value });
+    },
     mark: ({ control, value }) => TUNE_MARKS[control](tuneValueWords(control, value)),
     icon: null,
     clause: 'bold',
-    button: (tuning) => t('Set {name} to {value}', tuningWords(tuning)),
+    button: (tuning) => {
+      const { name, value } = tuningWords(tuning);
+      return t('Set {name} to {value}', { name, value });
+    },
     whatIf: (tuning, { isYou }) => {
-      const words = tuningWords(tuning);
+      const { name, value } = tuningWords(tuning);
       return {
-        noun: t('the change to {name}', { name: words.name }),
-        does: t('{isYou, select, true {set} other {sets}} {name} to {value}', { isYou, ...words }),
-        done: t('set {name} to {value}', words),
+        noun: t('the change to {name}', { name }),
+        does: t('{isYou, select, true {set} other {sets}} {name} to {value}', {
+          isYou,
+          name,
+          value,
+        }),
+        done: t('set {name} to {value}', { name, value }),
       };
     },
   },
