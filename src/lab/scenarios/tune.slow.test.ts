@@ -221,6 +221,7 @@ test.each<[string, RegExp, string[]?, Partial<ClusterConfig>?]>([
   ['tune delay 2s', /from 1\sms to 1.0\ss/],
   ['tune delay 5ms', /zones decide/, [], { settings: { 'network.zones': 3 } }],
   ['tune timeout 10ms', /from 20\sms to 10.0\ss/],
+  ['tune timeout 40ms', /at most 10 times the election timeout/, ['tune delay 500ms']],
   ['tune timeout 125ms', /multiple of 10\sms/],
   ['tune region-size 5', /from 6 keys/],
   ['tune timout 1s', /Did you mean `timeout`/],

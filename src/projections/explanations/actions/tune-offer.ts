@@ -5,7 +5,7 @@ import type { Command } from '../../../sim/command.ts';
 import { tuningRefusal } from '../../../sim/commands/settings.ts';
 import { linkTiming } from '../../../sim/geography.ts';
 import { PD_NODE, type NodeId } from '../../../tikv/ids.ts';
-import { tunedSettings, type Tuning } from '../../../tikv/tuning.ts';
+import { isTiming, tunedSettings, type Tuning } from '../../../tikv/tuning.ts';
 import { tuneBasis, type World } from '../../state/world.ts';
 import { pdLeader } from '../../topics/cluster/pd-group.ts';
 import { storesOf } from '../../topics/cluster/selectors.ts';
@@ -17,6 +17,9 @@ import { storeOffer } from './store-offer.ts';
 
 /** A smaller Region size is refused if the stored keys would need more Regions than this, which would slow down the page. */
 const TUNED_REGIONS_MAX = 200;
+
+/** With a longer delay, the vote requests of endless elections could fill the simulated network. */
+const DELAY_IN_TIMEOUTS_MAX = 10;
 
 export function tuneOffer(world: World, { control, value }: Tuning): ActionOffer {
   const command: Command = { type: 'tune', control, value };
@@ -33,6 +36,14 @@ export function tuneOffer(world: World, { control, value }: Tuning): ActionOffer
     return unavailable(
       t(
         'In this cluster, the zones decide every link’s delay. Change the delay between two zones instead.',
+      ),
+    );
+  const { delay, timeout } = { ...tuningOf(world), [control]: value };
+  if (isTiming(control) && delay > DELAY_IN_TIMEOUTS_MAX * timeout)
+    return unavailable(
+      t(
+        'The delay can be at most {count} times the election timeout, or vote requests would flood the network. Choose a shorter delay or a longer timeout.',
+        { count: DELAY_IN_TIMEOUTS_MAX },
       ),
     );
   if (control === 'region-size') return tooManyRegions(world, value) ?? plan;
