@@ -28,7 +28,7 @@ const TURN = { essentials: 0, work: 1, results: 2, faults: 3, prompt: 4, routine
 /** The width of a card that invites a first request. */
 const PROMPT = { oneLine: 156, twoLines: 124 };
 /** The width that the card of the client that sends the traffic asks for. */
-const TRAFFIC_SENDER = 240;
+const TRAFFIC_SENDER = 420;
 
 interface Item {
   readonly id: string;
@@ -132,7 +132,7 @@ export const fitsInOneLine = ({ clients }: Pick<Overview, 'clients'>, width: num
     CHIP <=
   width;
 
-interface StripOptions {
+export interface StripOptions {
   /** Whether the first client invites a request while it is idle, if there is room. */
   readonly hasPrompt?: boolean;
   /** Whether every client needs a target as large as a finger. */
