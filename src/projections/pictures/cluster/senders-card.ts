@@ -18,17 +18,26 @@ import {
 
 /** Says what `count` clients of the load do. */
 export function sendingCaption({ kind, accounts = [] }: RequestsLoad, count: number): ActorCaption {
-  const values = { count, amount: LOAD_AMOUNT, account: shown(accounts[0] ?? '') };
   switch (kind) {
     case 'keys':
       return saying(
-        t('{count, plural, one {writes} other {write}} one key after another', values),
-        t('{count, plural, one {writes} other {write}} keys', values),
+        t('{count, plural, one {writes} other {write}} one key after another', { count }),
+        t('{count, plural, one {writes} other {write}} keys', { count }),
       );
     case 'transfers':
-      return saying(t('{count, plural, one {moves} other {each move}} {amount}', values));
+      return saying(
+        t('{count, plural, one {moves} other {each move}} {amount}', {
+          count,
+          amount: LOAD_AMOUNT,
+        }),
+      );
     case 'one-account':
-      return saying(t('{count, plural, one {pays} other {all pay}} {account}', values));
+      return saying(
+        t('{count, plural, one {pays} other {all pay}} {account}', {
+          count,
+          account: shown(accounts[0] ?? ''),
+        }),
+      );
   }
 }
 

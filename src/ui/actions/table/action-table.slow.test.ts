@@ -344,7 +344,7 @@ const FORMER_CONTROLS: Readonly<Record<string, string>> = {
   'Theme and Help': 'theme help keys',
   'The guide': 'panel-now hide-side',
   'What happened': 'panel-now',
-  'The buttons that change the cluster': 'add-store load gc bank',
+  'The buttons that change the cluster': 'add-store requests-keys requests-off gc bank',
   'Splitting and merging': 'split split-at merge-left merge-right open',
   'The toolbar’s faults': 'kill restart pause cut tool-kill tool-pause tool-cut tool-drop',
   'A store’s menu':

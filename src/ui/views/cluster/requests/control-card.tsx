@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import type { Demand } from '../../../../projections/topics/requests/demand.ts';
+import type { Demand } from '../../../../projections/pictures/cluster/demand.ts';
 import { lazily } from '../../../components/lazy-component.ts';
 import { Loading } from '../../../components/loading.tsx';
 import type { Box } from '../../../drawing/geometry.ts';

@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import { rateWords } from '../../../../projections/topics/requests/demand.ts';
+import { rateWords } from '../../../../projections/pictures/cluster/demand.ts';
 import { postpone } from '../../../clock/timers.ts';
 import type { Cancel } from '../../../clock/wall-clock.ts';
 import { Slider } from '../../../components/slider.tsx';

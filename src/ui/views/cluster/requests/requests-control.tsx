@@ -16,7 +16,7 @@ import {
   shortRate,
   withRate,
   type Demand,
-} from '../../../../projections/topics/requests/demand.ts';
+} from '../../../../projections/pictures/cluster/demand.ts';
 import { requestsChoicesOf } from '../../../../projections/topics/requests/requests.ts';
 import { perform } from '../../../actions/table/action.ts';
 import { trafficAction } from '../../../actions/table/cluster-actions.ts';

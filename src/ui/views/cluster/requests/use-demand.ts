@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
 import type { Session } from '../../../../browser/protocol/session-types.ts';
 import { printTry } from '../../../../lab/commands/print-try-request.ts';
-import { demandOf, type Demand } from '../../../../projections/topics/requests/demand.ts';
+import { demandOf, type Demand } from '../../../../projections/pictures/cluster/demand.ts';
 import { act, runLine } from '../../../actions/tools.ts';
 import { postpone } from '../../../clock/timers.ts';
 import { useLive, useModel } from '../../../state/cluster/live.ts';

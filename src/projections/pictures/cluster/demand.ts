@@ -6,9 +6,9 @@ import { RATE_MAX, TRAFFIC_KEYS, TRAFFIC_PATHS, type Load } from '../../../tikv/
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
-import { trafficKeysName } from '../clients/request-words.ts';
-import { changedLoad } from '../traffic/changed-load.ts';
-import { trafficLoad } from '../traffic/loads.ts';
+import { trafficKeysName } from '../../topics/clients/request-words.ts';
+import { changedLoad } from '../../topics/traffic/changed-load.ts';
+import { trafficLoad } from '../../topics/traffic/loads.ts';
 import {
   lastRequestsChoice,
   REQUESTS_DEFAULT_RATE,
@@ -18,7 +18,7 @@ import {
   requestsDone,
   requestsOf,
   type RequestsChoice,
-} from './requests.ts';
+} from '../../topics/requests/requests.ts';
 
 /** What the clients are asked to send. A rate of 0 is off, and the rest then describes what would start. */
 export type Demand = { readonly rate: number } & (
