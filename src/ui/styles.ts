@@ -83,6 +83,7 @@ import './app/help/help.css';
 import './panels/settings/settings.css';
 import './panels/rules/reproduction-dialog.css';
 import './screens/workbench/bench-phone.css';
+import './panels/tune/tune.css';
 import './components/controls.css';
 import './views/steps/step-parts.css';
 import './views/steps/steps.css';

@@ -3,8 +3,6 @@
 import { useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { offerOf } from '../../../projections/explanations/actions/offers.ts';
-import { trafficAction } from '../../actions/table/cluster-actions.ts';
-import { perform } from '../../actions/table/action.ts';
 import {
   runTry,
   type QuickAction,
@@ -12,31 +10,30 @@ import {
   QUICK_ACTION_LABELS,
 } from '../../actions/table/try-actions.ts';
 import { Button } from '../../components/button.tsx';
-import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
-import { useScene } from '../../state/lesson/scene-store.ts';
+import { Icon } from '../../components/icon.tsx';
+import { useLive, useModel } from '../../state/cluster/live.ts';
+import { closeTune, openTune, usePanels } from '../../state/selection/panels.ts';
 
 export const ActionRow = (): ReactNode => (
   <section className="bench-actions" aria-label={t('Try')}>
     {QUICK_ACTIONS.map((type) => (
       <QuickActionButton key={type} type={type} />
     ))}
-    <TrafficButton />
+    <TuneButton />
   </section>
 );
 
-function TrafficButton(): ReactNode {
-  const live = useLive();
-  const state = useSessionState();
-  const isWatched = useScene(({ watched }) => watched !== null);
-  if (isWatched) return null;
-  const action = trafficAction(state);
+function TuneButton(): ReactNode {
+  const isOpen = usePanels(({ isTuneOpen }) => isTuneOpen);
   return (
     <Button
-      hint={action.unavailable ?? action.hint}
-      aria-pressed={state.cluster?.isTraffic === true}
-      onClick={({ detail }) => detail < 2 && perform(live, action)}
+      className="tune-button"
+      aria-expanded={isOpen}
+      data-on={isOpen}
+      onClick={isOpen ? closeTune : openTune}
     >
-      {state.cluster?.isTraffic ? action.label : t('Traffic')}
+      {t('Tune')}
+      <Icon name="down" size={14} />
     </Button>
   );
 }

@@ -17,7 +17,7 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { useIsPast, useLive } from '../../state/cluster/live.ts';
 import { Stage } from '../../views/stage.tsx';
 import { closePalette, usePalette } from '../../state/selection/palette-store.ts';
-import { toggleSide, useCoveringSelection, usePanels } from '../../state/selection/panels.ts';
+import { closeTune, toggleSide, useCoveringSelection, usePanels } from '../../state/selection/panels.ts';
 import { useViewer, type Tool } from '../../state/selection/viewer-store.ts';
 import { TimeControls } from '../../panels/timeline/time-controls.tsx';
 import { useInScene } from '../../state/lesson/scene-store.ts';
@@ -26,9 +26,12 @@ import { BenchBar } from './bench-bar.tsx';
 import { Drawer } from './drawer.tsx';
 import { usePanelMemory } from './panel-memory.ts';
 import { Side } from './side.tsx';
+import { lazily } from '../../components/lazy-component.ts';
 import { Loading } from '../../components/loading.tsx';
 import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
 import { useRequestsSpeed } from '../../actions/requests-speed.ts';
+
+const TunePanel = lazily(() => import('../../panels/tune/tune-panel.tsx'), 'TunePanel');
 
 /** Shows the active tool's icon as the cursor. */
 const cursorStyle = (tool: Tool) =>
@@ -60,6 +63,8 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
   // The table of transaction steps has its own buttons, so it needs neither the legend nor the action row.
   const isSteps = useView() === 'steps';
   const isPast = useIsPast();
+  const isTuneOpen = usePanels((panels) => panels.isTuneOpen);
+  const hasActions = (!phone || side === 'closed') && !isInScene && !isSteps;
   usePanelMemory();
   return (
     <TooltipGroup>
@@ -90,7 +95,12 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
           <BenchNotices />
         </Loading>
         {phone && side === 'closed' && <NewestAction />}
-        {(!phone || side === 'closed') && !isInScene && !isSteps && <ActionRow />}
+        {hasActions && <ActionRow />}
+        {hasActions && isTuneOpen && (
+          <Loading onClose={closeTune}>
+            <TunePanel />
+          </Loading>
+        )}
         <Loading area="deck">
           <TimeControls phone={phone} />
         </Loading>

@@ -19,6 +19,8 @@ export interface Panels {
   readonly isDrawerOpen: boolean;
   /** In pixels at the default font size. Null until the user drags the drawer's edge. */
   readonly drawerHeight: number | null;
+  /** Whether Tune's controls take the place of the timeline. */
+  readonly isTuneOpen: boolean;
 }
 
 export const DEFAULT_PANELS: Panels = {
@@ -28,6 +30,7 @@ export const DEFAULT_PANELS: Panels = {
   isSheetOpen: false,
   isDrawerOpen: false,
   drawerHeight: null,
+  isTuneOpen: false,
 };
 
 export const usePanels = create<Panels>()(() => DEFAULT_PANELS);
@@ -96,7 +99,14 @@ export function toggleDrawer(): void {
   closeSheet();
 }
 
+export function openTune(): void {
+  usePanels.setState({ isTuneOpen: true });
+  closeSheet();
+}
+
+export const closeTune = (): void => usePanels.setState({ isTuneOpen: false });
+
 export function closeAllPanels(): void {
-  usePanels.setState({ side: 'now', isSheetOpen: false, isDrawerOpen: false });
+  usePanels.setState({ side: 'now', isSheetOpen: false, isDrawerOpen: false, isTuneOpen: false });
   uncover();
 }

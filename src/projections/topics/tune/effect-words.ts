@@ -1,0 +1,24 @@
+// Says in one short sentence what each of Tune's controls does at its present value.
+
+import { t } from '../../../language/translate.ts';
+import { duration } from '../../state/format.ts';
+import { failuresSurvived, roundTripOf, topplesLeaders, type TunedValues } from './effects.ts';
+import type { TuneControl } from './tuning.ts';
+
+export function effectSentence(control: TuneControl, values: TunedValues): string {
+  switch (control) {
+    case 'replicas':
+      return t(
+        '{count, plural, =0 {One failed store stops a Region.} one {A Region survives one failed store.} other {A Region survives # failed stores.}}',
+        { count: failuresSurvived(values.replicas) },
+      );
+    case 'delay':
+      return t('Writes wait for round trips of {time}.', { time: duration(roundTripOf(values)) });
+    case 'timeout':
+      return topplesLeaders(values)
+        ? t('Leaders topple: a round trip is longer.')
+        : t('Below a round trip, leaders topple.');
+    case 'region-size':
+      return t('A Region with more keys splits.');
+  }
+}
