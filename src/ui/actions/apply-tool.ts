@@ -6,7 +6,7 @@ import type { NodeId } from '../../tikv/ids.ts';
 import { isOnBench } from '../navigation/route.ts';
 import { routeNow } from '../navigation/navigate.ts';
 import { setPreview, usePreview } from '../state/selection/preview-store.ts';
-import { closeSheet, closeSide, usePanels } from '../state/selection/panels.ts';
+import { closeSheet, closeSide, closeTune, usePanels } from '../state/selection/panels.ts';
 import { isSameEntity, useFormRequest, type FormRequest } from '../state/selection/entities.ts';
 import {
   select,
@@ -98,10 +98,12 @@ export function openForm(
 /** Handles Esc: deactivates the tool, or else clears the selection, or else returns the side panel to “Now”. */
 export function cancel(): void {
   const { tool, selection } = useViewer.getState();
+  const { side, isTuneOpen } = usePanels.getState();
   if (tool === 'drop') closeSide('messages');
   if (tool !== null) setViewer(NO_TOOL);
   else if (selection !== null) select(null);
-  else closeSide(usePanels.getState().side);
+  else if (isTuneOpen && side === 'now') closeTune();
+  else closeSide(side);
 }
 
 export function issueAll({ session }: Live, commands: readonly Command[]): void {

@@ -11,6 +11,8 @@ import { txnOf } from '../../topics/transactions/transaction.ts';
 import { isInElection } from '../narrator/cluster-problems.ts';
 import { operatorsOf } from '../narrator/moves.ts';
 import type { Claim, Narration, NarrationKind } from '../narrator/narration.ts';
+import { lastChange } from '../narrator/tune/change.ts';
+import { fixesCount } from '../narrator/tune/replicas.ts';
 import type { WhySubject } from '../why/answer/subject.ts';
 
 /** Finds a headline's subject, or returns nothing if the headline has none of that sort. */
@@ -199,6 +201,35 @@ const traffic: Finder = (_, narration) => {
   return paused && { type: 'client', client: paused.node };
 };
 
+const unsteadyRegion: Finder = (_, narration) => {
+  const claim = claimOf(narration, 'unsteady');
+  return claim && { type: 'region', region: claim.region };
+};
+
+const measuredWrite: Finder = (_, narration) => {
+  const claim = claimOf(narration, 'took');
+  return claim && { type: 'operation', op: claim.op };
+};
+
+/** PD's plan to correct a Region's number of replicas, what keeps it from having one, or the last one that it carried out. */
+const replicaCount: Finder = (world, narration) => {
+  const { control, value } = claimOf(narration, 'tuned') ?? {};
+  if (control !== 'replicas') return null;
+  const running = operatorsOf(world).find(fixesCount);
+  const [off] = narration.claims.flatMap((claim) =>
+    claim.type === 'voters' && claim.count !== value ? claim.region : [],
+  );
+  const planned = running?.plan.regionId ?? off;
+  if (planned !== undefined) return { type: 'route', region: planned };
+  const since = lastChange(world)?.at ?? 0;
+  const plan = world.pd.ended.findLast((each) => fixesCount(each) && each.createdAt >= since)?.plan;
+  const [store] = (plan?.steps ?? []).flatMap((step) => {
+    if (step.type === 'AddLearner') return step.toStore;
+    return step.type === 'RemovePeer' ? step.fromStore : [];
+  });
+  return plan && store ? { type: 'store', store: storeNode(store), region: plan.regionId } : null;
+};
+
 /** The first finder with a result wins. A kind without any states only what is normal, or what the user just did. */
 const FINDERS: Readonly<Record<NarrationKind, readonly Finder[]>> = {
   starting: [],
@@ -206,6 +237,10 @@ const FINDERS: Readonly<Record<NarrationKind, readonly Finder[]>> = {
   load: [conflict],
   news: [item],
   traffic: [traffic],
+
+  tuned: [measuredWrite, replicaCount, split, item],
+  'at-risk': [],
+  toppling: [unsteadyRegion],
 
   broken: [violation],
   'data-lost': [lostData],

@@ -15,8 +15,12 @@ import { firstRepair } from './repair.ts';
 import { trafficStep } from './traffic-step.ts';
 import { requestsOf } from '../../topics/requests/requests.ts';
 import { requestsStep } from './requests-step.ts';
+import { tuneStep } from './tune-step.ts';
 
-export function nextStep(world: World, { kind, pace, claims }: Narration): SuggestedStep | null {
+export function nextStep(world: World, narration: Narration): SuggestedStep | null {
+  const { kind, pace, claims } = narration;
+  const afterTuning = tuneStep(world, narration);
+  if (afterTuning !== null) return afterTuning;
   const diagnosis = claims.find((claim) => 'limit' in claim);
   if (diagnosis && world.traffic.lastLoad)
     return trafficStep(world, world.traffic.lastLoad, diagnosis);

@@ -284,6 +284,7 @@ function takenOver(world: World, since: Micros): Narration | null {
       stores: nodeNames(successors),
       isSound: isSound(world),
     }),
+    missing.length > 1 ? majoritySentence(world) : null,
   ]);
   const narrateAs = narrating('taken-over', 'rest', [
     ...claims,
@@ -320,6 +321,19 @@ function quorumSentence(world: World, availability: Availability): string | null
   return t('Nobody has to wait: {working} of {voters} are enough.', { working, voters });
 }
 
+/** Says why the cluster works although stores are out. Beyond three replicas, it counts those of the worst-hit Region. */
+export function majoritySentence(world: World): string {
+  const all = mapRegions(world).map((region) => availabilityOf(world, region));
+  const [worst] = all.toSorted((a, b) => a.working.length - b.working.length);
+  const voters = worst?.voters.length ?? 0;
+  if (!worst || voters <= 3 || all.some((each) => each.voters.length !== voters))
+    return t('Every Region still has a majority.');
+  return t('Every Region still has a majority: at least {working} of its {voters} replicas work.', {
+    working: counted(worst.working.length),
+    voters: counted(voters),
+  });
+}
+
 function storesOut(world: World): Narration {
   const missing = missingStores(world);
   const regions = mapRegions(world);
@@ -327,7 +341,7 @@ function storesOut(world: World): Narration {
   const { what, then } = fitHeadline(
     missingVoterSentence(world, missing),
     t('Several stores are out.'),
-    (only && quorumSentence(world, only)) ?? t('Every Region still has a majority.'),
+    (only && quorumSentence(world, only)) ?? majoritySentence(world),
   );
   const ids = regions.map(({ id }) => id);
   const working = regionClaims(ids, 'working');

@@ -38,6 +38,7 @@ import {
 } from './cluster-problems.ts';
 import { narrateMoves, moveStep, operatorsOf } from './moves.ts';
 import { narrateReplacementWait } from './replacement-wait.ts';
+import { narrateTuning } from './tune/tuning.ts';
 import { leaderOf } from '../../topics/cluster/selectors.ts';
 import { discardedSince } from './lost-writes.ts';
 import { operationOfCommand } from '../../topics/clients/step-requests.ts';
@@ -61,6 +62,8 @@ export function narrate(
     : (narrateStopped(world) ?? narrateForced(world) ?? narrateDataLoss(world));
   const lastCommand = world.deeds.list.at(-1);
   if (alarm !== null) return withAnswer(world, alarm, lastCommand);
+  const tuned = narrateTuning(world, at);
+  if (tuned !== null) return tuned;
   const story =
     workStory(world, at) ??
     (lastCommand &&

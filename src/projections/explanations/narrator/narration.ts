@@ -5,6 +5,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { ClientOutcome } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Tuning } from '../../../tikv/tuning.ts';
 import type {
   ActivityItem,
   CatchUp,
@@ -48,6 +49,7 @@ type TxnKind =
   | 'undone';
 type TxnFaultKind = 'key-leader-out' | 'safe' | 'resumed' | 'abandoned' | 'unknown' | 'torn';
 type ConflictKind = 'racing' | 'lock-wait' | 'deadlock' | 'starting-over' | 'both-finished';
+type TuneKind = 'tuned' | 'at-risk' | 'toppling';
 
 export type NarrationKind =
   | ClusterKind
@@ -58,6 +60,7 @@ export type NarrationKind =
   | TxnKind
   | TxnFaultKind
   | ConflictKind
+  | TuneKind
   | 'traffic';
 
 /** The action is making progress (`watch`), is waiting for a timer (`wait`), or is over or needs the user (`rest`). */
@@ -108,6 +111,13 @@ export type Claim = Readonly<
   /** The PD operator has finished its first `step` steps. */
   | { type: 'operator'; id: number; step: number }
   | { type: 'load'; client: NodeId }
+  /** One of Tune's controls has this value. */
+  | ({ type: 'tuned' } & Tuning)
+  | { type: 'voters'; region: RegionId; count: number }
+  /** The Region has no leader, or has had an election within the last few round trips. */
+  | { type: 'unsteady'; region: RegionId }
+  /** The operation succeeded after this time. */
+  | { type: 'took'; op: number; time: Micros }
   /** The current traffic diagnosis, or an `earlier` one that the text compares it with. */
   | ({ type: 'traffic' | 'earlier' } & Bottleneck)
   /** The lowest per-second throughput between `from` and `to` was `done`. */

@@ -26,6 +26,8 @@ import { hasCuts } from '../../topics/cluster/reach.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 
 const ALARMS: readonly NarrationKind[] = ['starting', 'broken', 'stopped', 'forced', 'data-lost'];
+/** Under a load, these give way by themselves once they have been read. */
+const TUNED: readonly NarrationKind[] = ['tuned', 'at-risk', 'toppling'];
 
 /** How long other headlines stay up before the traffic diagnosis returns, so that they can be read at real-time speed. */
 const HEADLINE_TIME: Micros = 4 * SECOND;
@@ -36,7 +38,7 @@ export function narrateTraffic(
   broken: readonly BrokenInvariant[] = [],
 ): Narration {
   const usual = narrate(world, at, broken);
-  if (ALARMS.includes(usual.kind)) return usual;
+  if (ALARMS.includes(usual.kind) || TUNED.includes(usual.kind)) return usual;
   const traffic = trafficLoad(world);
   const lastCommand = world.deeds.list.at(-1);
   if (traffic === null) return narrateStoppedTraffic(world, lastCommand) ?? usual;

@@ -15,9 +15,10 @@ export function effectSentence(control: TuneControl, values: TunedValues): strin
     case 'delay':
       return t('Writes wait for round trips of {time}.', { time: duration(roundTripOf(values)) });
     case 'timeout':
+      if (values.replicas === 1) return t('A lone replica waits for no answers.');
       return topplesLeaders(values)
-        ? t('Leaders topple: a round trip is longer.')
-        : t('Below a round trip, leaders topple.');
+        ? t('Too short: new leaders topple.')
+        : t('Below a round trip, new leaders topple.');
     case 'region-size':
       return t('A Region with more keys splits.');
   }

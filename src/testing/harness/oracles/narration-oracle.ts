@@ -186,6 +186,19 @@ function regionClaimHolds(facts: Evidence, { region, is }: ClaimOf<'region'>): b
   }
 }
 
+/** Three round trips at the longest delay that Tune accepts. */
+const UNSTEADY_TIME = 6_000_000;
+
+/** A control that no command has set has the value that the cluster began with, which the records do not show. */
+function tunedClaimHolds(facts: Evidence, { control, value }: ClaimOf<'tuned'>): boolean {
+  const values = facts
+    .all('command/given')
+    .flatMap(({ event: { command } }) =>
+      command.type === 'tune' && command.control === control ? command.value : [],
+    );
+  return (values.at(-1) ?? value) === value;
+}
+
 function statusOf(facts: Evidence, op: number): string | null {
   if (facts.open.has(op)) return 'open';
   const ended = facts.all('client/op-ended').findLast(({ event }) => event.op === op);
@@ -280,6 +293,25 @@ function holds(facts: Evidence, claim: Claim, now: number): boolean {
     }
     case 'load':
       return facts.loads.has(claim.client);
+    case 'tuned':
+      return tunedClaimHolds(facts, claim);
+    case 'voters':
+      return (
+        facts.regions.get(claim.region)?.peers.filter(({ role }) => role !== 'Learner').length ===
+        claim.count
+      );
+    case 'unsteady':
+      return (
+        regionClaimHolds(facts, { type: 'region', region: claim.region, is: 'vacant' }) ||
+        [...facts.all('raft/became-pre-candidate'), ...facts.all('raft/became-leader')].some(
+          ({ at, event }) => event.region === claim.region && now - at <= UNSTEADY_TIME,
+        )
+      );
+    case 'took': {
+      const started = facts.all('client/op-started').findLast(({ event }) => event.op === claim.op);
+      const ended = facts.all('client/op-ended').findLast(({ event }) => event.op === claim.op);
+      return ended?.event.outcome.status === 'ok' && ended.at - (started?.at ?? 0) === claim.time;
+    }
     case 'given':
       return facts
         .all('command/given')

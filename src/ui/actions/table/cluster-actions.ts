@@ -2,12 +2,14 @@
 
 import type { SessionState } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
+import { TUNE_CONTROLS, tuneName } from '../../../projections/topics/tune/tuning.ts';
 import { startPresenting } from '../lesson/presentation.ts';
 import { openDialog } from '../../state/selection/dialogs.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { startOver } from '../cluster-files.ts';
 import { toggleTraffic } from '../open-traffic.ts';
+import { goToTune } from '../open-tune.ts';
 import { undoStartOver } from '../report-and-save.ts';
 import { placed, type Action, type ActionDef } from './action.ts';
 import { clusterChanges } from './cluster-changes.ts';
@@ -27,10 +29,18 @@ export function clusterActions({ session, source }: Live): Action[] {
     icon: 'filter',
     run: () => openDialog('settings'),
   };
+  const tune: ActionDef = {
+    label: t('Tune'),
+    title: t('Tune replicas, delay, timeout and Region size'),
+    icon: 'filter',
+    keywords: [...TUNE_CONTROLS.map(tuneName), 'latency'],
+    run: goToTune,
+  };
   const actions = [
     ...placed('page', 'side', { present: scene?.challenge ? null : present }),
     ...clusterChanges(source.world, scene !== null),
     ...placed('cluster', 'manage', { settings }),
+    ...placed('own', 'change', { tune: scene === null ? tune : null }),
   ];
   // Offer cluster management only for the user's own clusters, not for ones opened by a lesson or chart.
   if (scene !== null || watched !== null) return actions;

@@ -9,13 +9,18 @@ import { settingsInUse } from '../../../projections/state/pd.ts';
 import { changeableSettings } from '../../../tikv/changeable-settings.ts';
 import { settingDescription } from '../../../projections/topics/cluster/setting-words.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../../tikv/config.ts';
-import { tuneName } from '../../../projections/topics/tune/tuning.ts';
 import { TUNED_ONLY } from '../../../tikv/tuning.ts';
-import { useModel, useSession } from '../../state/cluster/live.ts';
+import { useLive, useModel, useSession } from '../../state/cluster/live.ts';
+import { useInScene } from '../../state/lesson/scene-store.ts';
+import { closeDialog } from '../../state/selection/dialogs.ts';
+import { goToTune } from '../../actions/open-tune.ts';
 import { issueLogged } from '../../actions/tools.ts';
 
 const NAMES = Object.keys(SETTINGS) as SettingName[];
 const GROUPS = [...new Set(NAMES.map((name) => name.split('.')[0] ?? ''))];
+/** Tune changes the election timeout by the length of a tick, but people look for it under the number of ticks. */
+const isTuned = (name: SettingName): boolean =>
+  name in TUNED_ONLY || name === 'raftstore.raft-election-timeout-ticks';
 
 export function SettingList() {
   const [filter, setFilter] = useState('');
@@ -61,13 +66,6 @@ function valueWords(setting: Setting, value: number | boolean): string {
   return unit === '' ? commas(value) : `${commas(value)}\u00a0${unit}`;
 }
 
-function whyFixed(name: SettingName): string {
-  const control = TUNED_ONLY[name];
-  return control === undefined
-    ? t('It cannot change while the cluster runs.')
-    : t('To change it, use “{control}” under Tune.', { control: tuneName(control) });
-}
-
 function SettingRow({ name }: { name: SettingName }) {
   const setting: Setting = SETTINGS[name];
   const value = useModel((world) => settingsInUse(world)[name], [name]);
@@ -88,12 +86,34 @@ function SettingRow({ name }: { name: SettingName }) {
       </div>
       {changeableSettings.includes(name) ? (
         <SettingForm key={String(value)} name={name} value={value} />
+      ) : isTuned(name) ? (
+        <TunedValue>{valueWords(setting, value)}</TunedValue>
       ) : (
-        <p className="setting-fixed" title={whyFixed(name)}>
+        <p className="setting-fixed" title={t('It cannot change while the cluster runs.')}>
           {valueWords(setting, value)}
         </p>
       )}
     </li>
+  );
+}
+
+/** A lesson has no Tune button, so there the value stands alone. */
+function TunedValue({ children }: { readonly children: string }) {
+  const live = useLive();
+  const isInScene = useInScene();
+  const open = (): void => {
+    closeDialog();
+    goToTune(live);
+  };
+  return (
+    <div className="setting-form">
+      <p className="setting-fixed">{children}</p>
+      {!isInScene && (
+        <Button look="text" onClick={open}>
+          {t('Change it in Tune')}
+        </Button>
+      )}
+    </div>
   );
 }
 

@@ -17,7 +17,12 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { useIsPast, useLive } from '../../state/cluster/live.ts';
 import { Stage } from '../../views/stage.tsx';
 import { closePalette, usePalette } from '../../state/selection/palette-store.ts';
-import { closeTune, toggleSide, useCoveringSelection, usePanels } from '../../state/selection/panels.ts';
+import {
+  closeTune,
+  toggleSide,
+  useCoveringSelection,
+  usePanels,
+} from '../../state/selection/panels.ts';
 import { useViewer, type Tool } from '../../state/selection/viewer-store.ts';
 import { TimeControls } from '../../panels/timeline/time-controls.tsx';
 import { useInScene } from '../../state/lesson/scene-store.ts';

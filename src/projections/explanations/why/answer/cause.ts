@@ -42,6 +42,7 @@ export type CauseKind =
   | 'stepped-down'
   | 'vacancy'
   | 'no-majority'
+  | 'too-tight'
   // The Raft log
   | 'committed'
   | 'replaced'

@@ -56,9 +56,13 @@ export function blameAmong(
     all.find(({ cause }) => isWork(commandOfCause(cause))) ??
     first('split-vote') ??
     first(...CHANCE_KINDS);
-  return suspect === undefined
-    ? null
-    : blameOn(query, suspect, otherSuspects(suspect, faults), region);
+  if (suspect === undefined) return null;
+  const blame = blameOn(query, suspect, otherSuspects(suspect, faults), region);
+  // Tight timing may be behind the root cause, or may be what has kept the Region from recovering from it.
+  const isTight = [...suspect.path, ...causes].some(({ kind }) => kind === 'too-tight');
+  if (!isTight) return blame;
+  const because = t('answers came too late for the election timeout');
+  return { ...blame, reason: { ...blame.reason, because } };
 }
 
 export function blameOn(

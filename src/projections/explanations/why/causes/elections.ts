@@ -40,6 +40,7 @@ import {
 import { recoveryOf } from './recovery-waits.ts';
 import { forcedLeadership, forceEndedAt, forceOrder, lastPlanFor, stageCause } from './recovery.ts';
 import { whyMerged, whyOrdered, whySlow } from './scheduling.ts';
+import { orTightTiming } from './timing.ts';
 import { lastRole, regionAt, stateAt, stateAtRecord } from '../../../topics/raft/past-state.ts';
 import { ledClaim, wasClaim, type WhyClaim } from '../answer/claims.ts';
 import { impliedDecision, ruleStatus } from '../../../topics/rules/decisions.ts';
@@ -278,7 +279,8 @@ function whyLeaderSilent(
   const link = linkFaults(query, direction, { ...span, awaited: messagesFor(region, 'answers') });
   if (link.length > 0) return link;
   const clocks = [store, leader].flatMap((node) => clockFaults(query, node, span));
-  return [...outages(query, store, span), ...clocks, ...diskFaults(query, leader, span, SLOW_DISK)];
+  const disk = diskFaults(query, leader, span, SLOW_DISK);
+  return orTightTiming(query, span.to, [...outages(query, store, span), ...clocks, ...disk]);
 }
 
 /** Explains why the earlier campaigns after `since` failed, and why this store was the next to campaign. */
@@ -286,12 +288,20 @@ function whyNow(query: Query, campaign: Campaign, since: Micros): Cause[] {
   const member = replicaOf(campaign);
   const span = { from: since, to: campaign.at };
   const [first = campaign] = during(query, campaign.event.type, span, isOf(member));
-  const lost =
-    first.n < campaign.n ? noMajority(query, member, { ...span, from: first.at }, 'votes') : [];
+  const lost = first.n < campaign.n ? whyNoVotes(query, member, { ...span, from: first.at }) : [];
   const { type, term } = campaign.event;
   const nextTerm = type === 'raft/became-pre-candidate' ? term + 1 : term;
   const rounds = unwonRounds(query, member.region, nextTerm, span);
   return [...lost, ...splitVotes(query, rounds, span), ...whyFirst(query, campaign, since)];
+}
+
+/** Explains why a store's earlier requests for votes, which began at the start of `span`, did not make it the leader. */
+function whyNoVotes(query: Query, member: ReplicaRef, span: Interval): Cause[] {
+  const faults = noMajority(query, member, span, 'votes');
+  // A store that is out gets no votes, however much time it has.
+  return outages(query, member.store, span).length > 0
+    ? faults
+    : orTightTiming(query, span.from, faults);
 }
 
 type Candidacy = RecordOf<'raft/became-candidate'>;
@@ -508,7 +518,11 @@ function whyFollower(
   const span = { from: record.at - electionTimeoutAt(query, record), to: record.at };
   return [
     t('no majority had answered it for an election timeout'),
-    () => [...outages(query, member.store, span), ...noMajority(query, member, span, 'answers')],
+    () =>
+      orTightTiming(query, record.at, [
+        ...outages(query, member.store, span),
+        ...noMajority(query, member, span, 'answers'),
+      ]),
     'raft/check-quorum',
   ];
 }
@@ -525,7 +539,10 @@ export function whyLeader(query: Query, region: RegionId, at: Micros): Cause[] {
   if (campaign === null || campaign.n < (won?.n ?? -1)) return [...lost, ...recovery];
   const round = withReferencePeriod(query, { from: campaign.at, to: at });
   const failing = noMajority(query, replicaOf(campaign), round, 'votes');
-  return [...(won === null ? [campaignCause(query, campaign)] : lost), ...failing, ...recovery];
+  const earlier = last(query, campaign.event.type, campaign, isOf(replicaOf(campaign)));
+  const isRetried = (earlier?.n ?? -1) > (won?.n ?? -1);
+  const unanswered = isRetried ? orTightTiming(query, at, failing) : failing;
+  return [...(won === null ? [campaignCause(query, campaign)] : lost), ...unanswered, ...recovery];
 }
 
 /** Like `whyLeader`, but with hindsight: if the Region had no leader at `at`, the next election is the explanation. */

@@ -37,7 +37,7 @@ import {
   SLOW_DISK,
 } from './obstacles.ts';
 import { lastPlanFor, stageCause } from './recovery.ts';
-import { changeOf } from '../../../topics/cluster/past-settings.ts';
+import { changeOf, settingAt } from '../../../topics/cluster/past-settings.ts';
 import { ruleStatus } from '../../../topics/rules/decisions.ts';
 
 /** Finds the newest command that PD accepted and that matches `wanted`. Omitted fields match any value. */
@@ -180,10 +180,24 @@ export function whyPlanned(query: Query, plan: Proposal, at: Micros): Cause[] {
       return isLater ? whyOrdered(query, region, change) : configChanges;
     }
     case 'small':
-      return whySet(query, at, 'schedule.max-merge-region-keys');
+      return whyMergeable(query, reason, at);
     case 'joint':
       return whyOrdered(query, region, changes().at(-1) ?? null);
   }
+}
+
+/** Blames a new Region size only if the Region was too large to merge before. */
+function whyMergeable(
+  query: Query,
+  { keys, size }: Extract<Proposal['reason'], { type: 'small' }>,
+  at: Micros,
+): Cause[] {
+  const change = changeOf(query, 'schedule.max-merge-region-keys', at);
+  const wasSmall =
+    change?.event.command.type === 'tune' &&
+    keys <= settingAt(query, 'schedule.max-merge-region-keys', change) &&
+    size <= settingAt(query, 'schedule.max-merge-region-size', change);
+  return wasSmall ? [] : commandCause(change);
 }
 
 /**
