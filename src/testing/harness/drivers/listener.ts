@@ -9,6 +9,7 @@ import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/act
 import { memoryHosts } from '../../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { replay } from '../../../sim/replay.ts';
+import type { SettingChanges } from '../../../tikv/config.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { runAll } from './lab-of.ts';
 import { NarrationOracle } from '../oracles/narration-oracle.ts';
@@ -47,13 +48,13 @@ export async function watchedLab(opening: Recording, oracle: NarrationOracle): P
   return lab;
 }
 
-export async function listener(seed: number): Promise<NarrationListener> {
+export async function listener(seed: number, settings: SettingChanges = {}): Promise<NarrationListener> {
   const oracle = new NarrationOracle();
   const opening = await firstWrites(
     {
       edition: NEWEST_EDITION,
       seed,
-      cluster: { stores: 3, clients: 1, settings: {} },
+      cluster: { stores: 3, clients: 1, settings },
     },
     pageDialect(),
   );

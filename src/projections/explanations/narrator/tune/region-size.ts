@@ -1,8 +1,9 @@
 // Narrates the splits and merges that follow a new Region size.
 
 import { paragraph, t } from '../../../../language/translate.ts';
+import { microsOf } from '../../../../tikv/config.ts';
 import { SECOND, type Micros } from '../../../../tikv/ids.ts';
-import { counted } from '../../../state/format.ts';
+import { counted, duration } from '../../../state/format.ts';
 import type { World } from '../../../state/world.ts';
 import { regionFill } from '../../../topics/cluster/region-fill.ts';
 import { mapRegions } from '../../../topics/cluster/region-map.ts';
@@ -55,6 +56,19 @@ export function regionSizeStory(world: World, at: Micros, change: TuneChange): T
     const then = t('Each leader finds out at its next size check.');
     return { narration: narrating('tuned', 'wait', claims)(what, then), settledAt: Infinity };
   }
-  const then = fullest > 1 ? null : t('None is that large yet.');
+  const then = fullest > 1 ? null : paragraph([t('None is that large yet.'), mergeRule(world)]);
   return { narration: narrating('tuned', 'rest', claims)(what, then), settledAt: change.at };
+}
+
+/** Says when PD merges Regions, if one is small enough. A recent split delays that for longer than anyone would watch. */
+function mergeRule(world: World): string | null {
+  const { settings } = world;
+  const most = settings['schedule.max-merge-region-keys'];
+  const regions = mapRegions(world);
+  const hasSmall = regions.some(({ id }) => (regionFill(world, id)?.count ?? 0) <= most);
+  if (most === 0 || regions.length < 2 || !hasSmall) return null;
+  return t('PD merges a Region of up to {size}, but not within {time} of its split.', {
+    size: tuneValueWords('region-size', most),
+    time: duration(microsOf(settings['schedule.split-merge-interval'])),
+  });
 }

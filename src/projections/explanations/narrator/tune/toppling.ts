@@ -4,13 +4,14 @@
 import { t } from '../../../../language/translate.ts';
 import { SECOND, type Micros, type RegionId } from '../../../../tikv/ids.ts';
 import { duration } from '../../../state/format.ts';
+import type { TermSpan } from '../../../state/timeline.ts';
 import type { World } from '../../../state/world.ts';
 import { operationOfCommand } from '../../../topics/clients/step-requests.ts';
 import { mapRegions } from '../../../topics/cluster/region-map.ts';
 import { termSpans } from '../../../topics/cluster/selectors.ts';
 import { roundTripOf, topplesLeaders, type Timing } from '../../../topics/tune/effects.ts';
 import { tuningOf } from '../../../topics/tune/tuning.ts';
-import { isInElection, isLeaderless, missingStores } from '../cluster-problems.ts';
+import { isInElection, missingStores } from '../cluster-problems.ts';
 import { narrating, type Claim, type Narration } from '../narration.ts';
 
 /** How long the answer to the user's request stays up. That is six seconds at the default speed. */
@@ -19,26 +20,25 @@ const ANSWER_TIME: Micros = 600_000;
 /** A leader that has lasted this long has shown that it holds on. */
 const provingTime = (timing: Timing): Micros => Math.max(SECOND, 3 * roundTripOf(timing));
 
-/** Whether the Region has no leader or only an unproven one, and not just because its last leader's store is out. */
-function isToppling(world: World, at: Micros, region: RegionId): boolean {
-  const timing = tuningOf(world);
+/** Whether the Region's elections are failing, or its leaders keep stepping down. */
+function isToppling(world: World, at: Micros, region: RegionId, timing: Timing): boolean {
   const since = at - provingTime(timing);
-  const lastLed = termSpans(world, region).findLast(({ leader }) => leader !== null);
-  const hasFallen = lastLed?.leader && !missingStores(world).includes(lastLed.leader);
-  if (hasFallen && lastLed.leaderTo !== null && isLeaderless(world, region)) return true;
-  const { campaigns } = world.timeline;
-  const lost = campaigns.findLast(
+  const terms = termSpans(world, region).filter(({ leader }) => leader !== null);
+  const newest = terms.at(-1);
+  // A new leader proves nothing until it has lasted for a while.
+  const isUnproven = newest?.leaderTo === null && newest.leaderFrom! >= since;
+  if (hasGivenUp(world, region, isUnproven ? terms.at(-2) : newest)) return true;
+  const lost = world.timeline.campaigns.findLast(
     (each) => each.at < since || (each.region === region && each.won === false),
   );
-  if (lost && lost.at >= since && isInElection(world, lost)) return true;
-  return (lastLed?.leaderFrom ?? 0) >= since && hasShortReign(world, region, timing);
+  return lost !== undefined && lost.at >= since && isInElection(world, lost);
 }
 
-/** Whether the leader before the present one fell as soon as it was elected. */
-function hasShortReign(world: World, region: RegionId, timing: Timing): boolean {
-  const led = termSpans(world, region).filter(({ leader }) => leader !== null);
-  const { leaderFrom = null, leaderTo = null } = led.at(-2) ?? {};
-  return leaderFrom !== null && leaderTo !== null && leaderTo - leaderFrom < provingTime(timing);
+/** Whether the term's leader stepped down by itself. One that hands over does so only once the next term has begun. */
+function hasGivenUp(world: World, region: RegionId, span: TermSpan | undefined): boolean {
+  if (!span?.leader || span.leaderTo === null) return false;
+  const next = termSpans(world, region).find(({ term }) => term > span.term);
+  return !missingStores(world).includes(span.leader) && span.leaderTo < (next?.from ?? Infinity);
 }
 
 /** Whether the user's last request is going through a Region that works, and so has a story of its own. */
@@ -59,7 +59,7 @@ export function narrateToppling(world: World, at: Micros): Narration | null {
   const timing = tuningOf(world);
   if (!topplesLeaders(timing)) return null;
   const regions = mapRegions(world)
-    .filter(({ id, voters }) => voters.length > 1 && isToppling(world, at, id))
+    .filter(({ id, voters }) => voters.length > 1 && isToppling(world, at, id, timing))
     .map(({ id }) => id);
   if (regions.length === 0 || isRequestServed(world, at, regions)) return null;
   const claims = regions.map((region): Claim => ({ type: 'unsteady', region }));
