@@ -1,16 +1,17 @@
 // Says in one short sentence what each of Tune's controls does at its present value.
 
 import { t } from '../../../language/translate.ts';
-import { duration } from '../../state/format.ts';
+import { counted, duration } from '../../state/format.ts';
 import { failuresSurvived, roundTripOf, topplesLeaders, type TunedValues } from './effects.ts';
 import type { TuneControl } from './tuning.ts';
 
 export function effectSentence(control: TuneControl, values: TunedValues): string {
+  const spare = failuresSurvived(values.replicas);
   switch (control) {
     case 'replicas':
       return t(
-        '{count, plural, =0 {One failed store stops a Region.} one {A Region survives one failed store.} other {A Region survives # failed stores.}}',
-        { count: failuresSurvived(values.replicas) },
+        '{count, plural, =0 {One failed store stops a Region.} one {A Region survives one failed store.} other {A Region survives {number} failed stores.}}',
+        { count: spare, number: counted(spare) },
       );
     case 'delay':
       return t('Writes wait for round trips of {time}.', { time: duration(roundTripOf(values)) });

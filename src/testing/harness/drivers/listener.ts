@@ -48,7 +48,10 @@ export async function watchedLab(opening: Recording, oracle: NarrationOracle): P
   return lab;
 }
 
-export async function listener(seed: number, settings: SettingChanges = {}): Promise<NarrationListener> {
+export async function listener(
+  seed: number,
+  settings: SettingChanges = {},
+): Promise<NarrationListener> {
   const oracle = new NarrationOracle();
   const opening = await firstWrites(
     {

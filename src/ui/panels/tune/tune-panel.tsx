@@ -4,6 +4,7 @@ import { useEffect, useId, useRef, type KeyboardEvent, type ReactNode } from 're
 import { printTry } from '../../../lab/commands/print-try-request.ts';
 import { t } from '../../../language/translate.ts';
 import { offerOf } from '../../../projections/explanations/actions/offers.ts';
+import { commas } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { effectSentence } from '../../../projections/topics/tune/effect-words.ts';
 import {
@@ -71,6 +72,7 @@ function Control({ control }: { readonly control: TuneControl }): ReactNode {
           <Button
             key={value}
             look="small"
+            aria-label={tuneValueWords(control, value)}
             aria-pressed={isOn}
             // A value that cannot work can still be pressed, so that a touch screen shows the reason too.
             aria-disabled={refusal !== null}
@@ -81,7 +83,8 @@ function Control({ control }: { readonly control: TuneControl }): ReactNode {
               void runLine(session, printTry({ type: 'tune', control, value }));
             }}
           >
-            {tuneValueWords(control, value)}
+            {/* Five sizes fit in a row only if just one of them says “keys”. */}
+            {control === 'region-size' && !isOn ? commas(value) : tuneValueWords(control, value)}
           </Button>
         ))}
       </div>
