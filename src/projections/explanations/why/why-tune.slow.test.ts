@@ -34,7 +34,7 @@ async function explainLast(type: LoomEvent['type'], lines: string) {
 const EIGHT_KEYS = Array.from({ length: 7 }, (_, i) => `put k${i} 1; wait 400ms`).join('; ');
 
 test.each<[LoomEvent['type'], string, string]>([
-  ['raftstore/peer-created', 'tune replicas 5; wait 3s', 'the number of replicas to 5'],
+  ['raftstore/region-changed', 'tune replicas 5; wait 3s', 'the number of replicas to 5'],
   ['raftstore/peer-destroyed', 'tune replicas 1; wait 3s', 'the number of replicas to 1'],
   ['raft/became-follower', 'tune timeout 40ms; wait 45ms', 'the election timeout to 40 ms'],
   ['raft/became-leader', 'tune timeout 40ms; wait 3s', 'the election timeout to 40 ms'],

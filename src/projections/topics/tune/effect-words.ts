@@ -21,6 +21,6 @@ export function effectSentence(control: TuneControl, values: TunedValues): strin
         ? t('Too short: new leaders topple.')
         : t('Below a round trip, new leaders topple.');
     case 'region-size':
-      return t('A Region with more keys splits.');
+      return t('A Region splits when it gets this large.');
   }
 }

@@ -127,14 +127,14 @@ const putKeys = (count: number): string =>
   Array.from({ length: count - 1 }, (_, i) => `put k${i} 1; wait 400ms`).join('; ');
 
 test.each([
-  [6, 6, 1],
-  [6, 7, 2],
-  [24, 7, 1],
-  [24, 25, 2],
-  [48, 25, 1],
+  [6, 5, 1],
+  [6, 6, 2],
+  [24, 6, 1],
+  [24, 24, 2],
+  [48, 24, 1],
 ])('at a size of %i, %i keys make %i Regions', async (size, keys, regions) => {
   const lab = await after(`tune region-size ${size}; ${putKeys(keys)}; wait 3s`);
-  expect(sentence(lab, 'region-size')).toBe('A Region with more keys splits.');
+  expect(sentence(lab, 'region-size')).toBe('A Region splits when it gets this large.');
   expect(mapRegions(lab.world)).toHaveLength(regions);
 });
 

@@ -33,7 +33,7 @@ export function regionSizeStory(world: World, at: Micros, change: TuneChange): T
       ...claims,
       ...regionClaims(split.made in world.regions ? [split.made] : [], 'split-off'),
     ]);
-    const then = paragraph([t('A Region may have at most {size}.', { size }), tally]);
+    const then = paragraph([t('Each splits once it has {size}.', { size }), tally]);
     return {
       narration: narrateAs(t('Regions split at the new limit.'), then),
       settledAt: split.at,
@@ -51,12 +51,12 @@ export function regionSizeStory(world: World, at: Micros, change: TuneChange): T
     return { narration: narrateAs(t('PD merges small Regions.'), then), settledAt: mergedAt };
   }
   const fullest = Math.max(...regions.map(({ id }) => regionFill(world, id)?.share ?? 0));
-  const what = t('A Region now splits above {size}.', { size });
-  if (fullest > 1 && at < change.at + CHECK_TIME) {
+  const what = t('A Region now splits at {size}.', { size });
+  if (fullest >= 1 && at < change.at + CHECK_TIME) {
     const then = t('Each leader finds out at its next size check.');
     return { narration: narrating('tuned', 'wait', claims)(what, then), settledAt: Infinity };
   }
-  const then = fullest > 1 ? null : paragraph([t('None is that large yet.'), mergeRule(world)]);
+  const then = fullest >= 1 ? null : paragraph([t('None is that large yet.'), mergeRule(world)]);
   return { narration: narrating('tuned', 'rest', claims)(what, then), settledAt: change.at };
 }
 

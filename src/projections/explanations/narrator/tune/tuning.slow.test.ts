@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { printTry } from '../../../../lab/commands/print-try-request.ts';
 import { queryOf } from '../../../../lab/explain/why-context.ts';
+import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import {
   listener,
   narrationText,
@@ -119,7 +120,7 @@ test('a smaller size splits Regions, and the headline then returns to Requests',
   const cluster = await listener(1);
   const heard = await hearFor(cluster, 4, 'requests keys 5/s', 'wait 2s', 'tune region-size 6');
   expect(headlines(heard)).toEqual([
-    'A Region now splits above 6 keys.',
+    'A Region now splits at 6 keys.',
     'Regions split at the new limit.',
   ]);
   expect(headlineWhy(cluster)).toMatch(/^You set the Region size to 6 keys, and Region \d+ split/);
@@ -128,8 +129,7 @@ test('a smaller size splits Regions, and the headline then returns to Requests',
 });
 
 test('Traffic’s diagnosis gives way to toppling leaders', async () => {
-  const cluster = await listener(1);
-  await hearFor(cluster, 2, 'load traffic 5/s', 'wait 1s', 'tune timeout 40ms');
-  const { world, conductor } = cluster.lab;
-  expect(narrateTraffic(world, conductor.now).kind).toBe('toppling');
+  const lab = await labOf(1);
+  await runAll(lab, ['wait 3s', 'load traffic 5/s', 'wait 1s', 'tune timeout 40ms', 'wait 1s']);
+  expect(narrateTraffic(lab.world, lab.conductor.now).kind).toBe('toppling');
 });
