@@ -11,8 +11,8 @@ import { txnOf } from '../../topics/transactions/transaction.ts';
 import { isInElection } from '../narrator/cluster-problems.ts';
 import { operatorsOf } from '../narrator/moves.ts';
 import type { Claim, Narration, NarrationKind } from '../narrator/narration.ts';
-import { lastChange } from '../narrator/tune/change.ts';
-import { fixesCount } from '../narrator/tune/replicas.ts';
+import { lastChange } from '../narrator/tune-change.ts';
+import { fixesCount } from '../narrator/tuned-replicas.ts';
 import type { WhySubject } from '../why/answer/subject.ts';
 
 /** Finds a headline's subject, or returns nothing if the headline has none of that sort. */

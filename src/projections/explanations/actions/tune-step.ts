@@ -11,7 +11,7 @@ import { topplesLeaders } from '../../topics/tune/effects.ts';
 import { tuningWords } from '../../topics/tune/tune-words.ts';
 import { tuningOf } from '../../topics/tune/tuning.ts';
 import type { Narration } from '../narrator/narration.ts';
-import { lastChange } from '../narrator/tune/change.ts';
+import { lastChange } from '../narrator/tune-change.ts';
 import type { SuggestedStep } from './offer.ts';
 import { firstRepair } from './repair.ts';
 

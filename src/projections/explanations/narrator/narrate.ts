@@ -38,7 +38,7 @@ import {
 } from './cluster-problems.ts';
 import { narrateMoves, moveStep, operatorsOf } from './moves.ts';
 import { narrateReplacementWait } from './replacement-wait.ts';
-import { narrateTuning } from './tune/tuning.ts';
+import { narrateTuning } from './tuning.ts';
 import { leaderOf } from '../../topics/cluster/selectors.ts';
 import { discardedSince } from './lost-writes.ts';
 import { operationOfCommand } from '../../topics/clients/step-requests.ts';

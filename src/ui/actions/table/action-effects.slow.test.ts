@@ -267,7 +267,7 @@ test('an action opens the dialog, panel, tool or screen that it names', async ()
     ['New cluster', useDialog, { open: 'new-cluster' }],
     ['All clusters and recordings', useDialog, { open: 'clusters' }],
     ['Links', usePanels, { isDrawerOpen: true }],
-    ['Tune replicas, delay, timeout and Region size', usePanels, { isTuneOpen: true }],
+    ['Tune', usePanels, { isTuneOpen: true }],
     ['Safety checks', usePanels, { side: 'rules' }],
     ['Close all panels', usePanels, { side: 'now', isDrawerOpen: false }],
     ['PD’s stores and moves', useViewer, { selection: node('pd1') }],

@@ -1,14 +1,14 @@
 // Narrates what came of a change to one of Tune's controls.
 
-import type { Micros } from '../../../../tikv/ids.ts';
-import type { World } from '../../../state/world.ts';
-import { hasLoad } from '../../../topics/cluster/selectors.ts';
-import { missingStores } from '../cluster-problems.ts';
-import type { Narration } from '../narration.ts';
-import { lastChange, OUTCOME_TIME, type TuneChange, type TuneStory } from './change.ts';
-import { regionSizeStory } from './region-size.ts';
-import { replicasStory } from './replicas.ts';
-import { delayStory, timeoutStory } from './timing.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import type { World } from '../../state/world.ts';
+import { hasLoad } from '../../topics/cluster/selectors.ts';
+import { missingStores } from './cluster-problems.ts';
+import type { Narration } from './narration.ts';
+import { lastChange, OUTCOME_TIME, type TuneChange, type TuneStory } from './tune-change.ts';
+import { regionSizeStory } from './tuned-region-size.ts';
+import { replicasStory } from './tuned-replicas.ts';
+import { delayStory, timeoutStory } from './tuned-timing.ts';
 import { narrateToppling } from './toppling.ts';
 
 type Teller = (world: World, at: Micros, change: TuneChange) => TuneStory | null;

@@ -1,17 +1,17 @@
 // Narrates PD bringing every Region to a new number of replicas.
 
-import { paragraph, t } from '../../../../language/translate.ts';
-import { SECOND, type Micros } from '../../../../tikv/ids.ts';
-import { counted } from '../../../state/format.ts';
-import type { OperatorState } from '../../../state/pd.ts';
-import type { World } from '../../../state/world.ts';
-import { mapRegions, type MappedRegion } from '../../../topics/cluster/region-map.ts';
-import { failuresSurvived } from '../../../topics/tune/effects.ts';
-import { missingStores } from '../cluster-problems.ts';
-import { majoritySentence } from '../faults.ts';
-import { operatorsOf } from '../moves.ts';
-import { narrating, type Claim, type Narration } from '../narration.ts';
-import { tunedClaim, type TuneChange, type TuneStory } from './change.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
+import { counted } from '../../state/format.ts';
+import type { OperatorState } from '../../state/pd.ts';
+import type { World } from '../../state/world.ts';
+import { mapRegions, type MappedRegion } from '../../topics/cluster/region-map.ts';
+import { failuresSurvived } from '../../topics/tune/effects.ts';
+import { missingStores } from './cluster-problems.ts';
+import { majoritySentence } from './faults.ts';
+import { operatorsOf } from './moves.ts';
+import { narrating, type Claim, type Narration } from './narration.ts';
+import { tunedClaim, type TuneChange, type TuneStory } from './tune-change.ts';
 
 /** If PD has changed no Region for this long, something is in its way. */
 const STALL_TIME: Micros = 8 * SECOND;

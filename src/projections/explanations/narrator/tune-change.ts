@@ -1,9 +1,9 @@
 // Finds the change to one of Tune's controls that the narrator follows.
 
-import { SECOND, type Micros } from '../../../../tikv/ids.ts';
-import type { Tuning } from '../../../../tikv/tuning.ts';
-import type { World } from '../../../state/world.ts';
-import type { Claim, Narration } from '../narration.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
+import type { Tuning } from '../../../tikv/tuning.ts';
+import type { World } from '../../state/world.ts';
+import type { Claim, Narration } from './narration.ts';
 
 /** Long enough to read an outcome at real-time speed. */
 export const OUTCOME_TIME: Micros = 4 * SECOND;

@@ -1,22 +1,22 @@
 // Tests the headlines after a change in Tune against the narration oracle, with their next step and their “Why?”.
 
 import { expect, test } from 'vitest';
-import { printTry } from '../../../../lab/commands/print-try-request.ts';
-import { queryOf } from '../../../../lab/explain/why-context.ts';
-import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
+import { printTry } from '../../../lab/commands/print-try-request.ts';
+import { queryOf } from '../../../lab/explain/why-context.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import {
   listener,
   narrationText,
   type NarrationListener,
   type TimedNarration,
-} from '../../../../testing/harness/drivers/listener.ts';
-import { plainSpaces } from '../../../../testing/harness/drivers/why-of.ts';
-import { headlineSubject } from '../../actions/headline-subject.ts';
-import { nextStep } from '../../actions/next-step.ts';
-import { reasonSentence } from '../../why/answer/summary.ts';
-import { why } from '../../why/why.ts';
-import { narrate } from '../narrate.ts';
-import { narrateTraffic } from '../traffic.ts';
+} from '../../../testing/harness/drivers/listener.ts';
+import { plainSpaces } from '../../../testing/harness/drivers/why-of.ts';
+import { headlineSubject } from '../actions/headline-subject.ts';
+import { nextStep } from '../actions/next-step.ts';
+import { reasonSentence } from '../why/answer/summary.ts';
+import { why } from '../why/why.ts';
+import { narrate } from './narrate.ts';
+import { narrateTraffic } from './traffic.ts';
 
 function hearFor({ hear, lab }: NarrationListener, seconds: number, ...lines: string[]) {
   const end = lab.conductor.now + seconds * 1_000_000;

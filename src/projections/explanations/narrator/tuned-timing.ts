@@ -1,16 +1,16 @@
 // Narrates a new network delay or election timeout, as long as the leaders hold on.
 
-import { paragraph, t } from '../../../../language/translate.ts';
-import type { Micros, RegionId } from '../../../../tikv/ids.ts';
-import { duration, timeTaken } from '../../../state/format.ts';
-import type { WriteMark } from '../../../state/timeline.ts';
-import type { World } from '../../../state/world.ts';
-import { mapRegions } from '../../../topics/cluster/region-map.ts';
-import { hasLoad, isAlive, termSpans } from '../../../topics/cluster/selectors.ts';
-import { roundTripOf, topplesLeaders, type Timing } from '../../../topics/tune/effects.ts';
-import { tuningOf } from '../../../topics/tune/tuning.ts';
-import { narrating, type Claim, type Narration } from '../narration.ts';
-import { tunedClaim, type TuneChange, type TuneStory } from './change.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { duration, timeTaken } from '../../state/format.ts';
+import type { WriteMark } from '../../state/timeline.ts';
+import type { World } from '../../state/world.ts';
+import { mapRegions } from '../../topics/cluster/region-map.ts';
+import { hasLoad, isAlive, termSpans } from '../../topics/cluster/selectors.ts';
+import { roundTripOf, topplesLeaders, type Timing } from '../../topics/tune/effects.ts';
+import { tuningOf } from '../../topics/tune/tuning.ts';
+import { narrating, type Claim, type Narration } from './narration.ts';
+import { tunedClaim, type TuneChange, type TuneStory } from './tune-change.ts';
 import { timingClaims } from './toppling.ts';
 
 /** Under a load, this many writes are measured, so that one that met a lock does not decide the figure. */

@@ -1,16 +1,16 @@
 // Narrates the splits and merges that follow a new Region size.
 
-import { paragraph, t } from '../../../../language/translate.ts';
-import { microsOf } from '../../../../tikv/config.ts';
-import { SECOND, type Micros } from '../../../../tikv/ids.ts';
-import { counted, duration } from '../../../state/format.ts';
-import type { World } from '../../../state/world.ts';
-import { regionFill } from '../../../topics/cluster/region-fill.ts';
-import { mapRegions } from '../../../topics/cluster/region-map.ts';
-import { tuneValueWords } from '../../../topics/tune/tuning.ts';
-import { regionClaims } from '../cluster-problems.ts';
-import { narrating, type Claim } from '../narration.ts';
-import { tunedClaim, type TuneChange, type TuneStory } from './change.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { microsOf } from '../../../tikv/config.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
+import { counted, duration } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import { regionFill } from '../../topics/cluster/region-fill.ts';
+import { mapRegions } from '../../topics/cluster/region-map.ts';
+import { tuneValueWords } from '../../topics/tune/tuning.ts';
+import { regionClaims } from './cluster-problems.ts';
+import { narrating, type Claim } from './narration.ts';
+import { tunedClaim, type TuneChange, type TuneStory } from './tune-change.ts';
 
 /** Leaders check their Regions' sizes, and PD looks for small ones, well within this time. */
 const CHECK_TIME: Micros = 5 * SECOND;

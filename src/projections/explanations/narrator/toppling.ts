@@ -1,18 +1,18 @@
 // Narrates leaders that cannot last, because the election timeout is shorter than a round trip. One headline covers all
 // of their elections, which follow each other faster than anyone could read.
 
-import { t } from '../../../../language/translate.ts';
-import { SECOND, type Micros, type RegionId } from '../../../../tikv/ids.ts';
-import { duration } from '../../../state/format.ts';
-import type { TermSpan } from '../../../state/timeline.ts';
-import type { World } from '../../../state/world.ts';
-import { operationOfCommand } from '../../../topics/clients/step-requests.ts';
-import { mapRegions } from '../../../topics/cluster/region-map.ts';
-import { termSpans } from '../../../topics/cluster/selectors.ts';
-import { roundTripOf, topplesLeaders, type Timing } from '../../../topics/tune/effects.ts';
-import { tuningOf } from '../../../topics/tune/tuning.ts';
-import { isInElection, missingStores } from '../cluster-problems.ts';
-import { narrating, type Claim, type Narration } from '../narration.ts';
+import { t } from '../../../language/translate.ts';
+import { SECOND, type Micros, type RegionId } from '../../../tikv/ids.ts';
+import { duration } from '../../state/format.ts';
+import type { TermSpan } from '../../state/timeline.ts';
+import type { World } from '../../state/world.ts';
+import { operationOfCommand } from '../../topics/clients/step-requests.ts';
+import { mapRegions } from '../../topics/cluster/region-map.ts';
+import { termSpans } from '../../topics/cluster/selectors.ts';
+import { roundTripOf, topplesLeaders, type Timing } from '../../topics/tune/effects.ts';
+import { tuningOf } from '../../topics/tune/tuning.ts';
+import { isInElection, missingStores } from './cluster-problems.ts';
+import { narrating, type Claim, type Narration } from './narration.ts';
 
 /** How long the answer to the user's request stays up. That is six seconds at the default speed. */
 const ANSWER_TIME: Micros = 600_000;
