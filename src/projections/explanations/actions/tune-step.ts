@@ -36,10 +36,13 @@ export function tuneStep(world: World, { kind, pace, claims }: Narration): Sugge
 const firstValue = (world: World, control: TuneControl): number =>
   tunedValue(tuneBasis(world).first, control);
 
-const putBack = (control: TuneControl, value: number): SuggestedStep => ({
-  label: t('Set {name} back to {value}', tuningWords({ control, value })),
-  request: { type: 'tune', control, value },
-});
+function putBack(control: TuneControl, value: number): SuggestedStep {
+  const words = tuningWords({ control, value });
+  return {
+    label: t('Set {name} back to {value}', { name: words.name, value: words.value }),
+    request: { type: 'tune', control, value },
+  };
+}
 
 /** Puts the timeout back if that is enough for leaders to last, and otherwise the delay. */
 function restoreTiming(world: World): SuggestedStep {

@@ -49,6 +49,7 @@ function leadersStory(world: World, at: Micros, change: TuneChange): TuneStory |
   const returns = regions.flatMap(({ id }) => leaderReturn(world, id, change.at) ?? []);
   if (returns.length === 0) return null;
   const settledAt = Math.max(...returns);
+  const { roundTrip, timeout } = timesOf(timing);
   const narrateAs = narrating(
     'tuned',
     settledAt === Infinity ? 'wait' : 'rest',
@@ -56,7 +57,10 @@ function leadersStory(world: World, at: Micros, change: TuneChange): TuneStory |
   );
   const narration = narrateAs(
     t('Leaders can last again.'),
-    t('A round trip of {roundTrip} fits into the election timeout of {timeout}.', timesOf(timing)),
+    t('A round trip of {roundTrip} fits into the election timeout of {timeout}.', {
+      roundTrip,
+      timeout,
+    }),
   );
   return { narration, settledAt };
 }
@@ -67,6 +71,7 @@ const timesOf = (timing: Timing): { roundTrip: string; timeout: string } => ({
 });
 
 function narrateRisk(timing: Timing, at: Micros, change: TuneChange): Narration {
+  const { roundTrip, timeout } = timesOf(timing);
   // After a new timeout, every leader has to hear from a majority afresh. After a new delay, it does not.
   const isTested = change.control === 'timeout' && at < change.at + 2 * timing.timeout;
   return narrating(
@@ -78,11 +83,11 @@ function narrateRisk(timing: Timing, at: Micros, change: TuneChange): Narration 
     isTested
       ? t(
           'A leader has {timeout} to hear from a majority, but an answer takes about {roundTrip}.',
-          timesOf(timing),
+          { roundTrip, timeout },
         )
       : t(
           'A leader holds on only while answers to its earlier heartbeats keep coming. A new one would wait {roundTrip} for its first, and give up after {timeout}.',
-          timesOf(timing),
+          { roundTrip, timeout },
         ),
   );
 }
