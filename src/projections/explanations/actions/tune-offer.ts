@@ -38,8 +38,8 @@ export function tuneOffer(world: World, { control, value }: Tuning): ActionOffer
         'In this cluster, the zones decide every link’s delay. Change the delay between two zones instead.',
       ),
     );
-  const { delay, timeout } = { ...tuningOf(world), [control]: value };
-  if (isTiming(control) && delay > DELAY_IN_TIMEOUTS_MAX * timeout)
+  const after = { ...tuningOf(world), [control]: value };
+  if (isTiming(control) && after.delay > DELAY_IN_TIMEOUTS_MAX * after.timeout)
     return unavailable(
       t(
         'The delay can be at most {count} times the election timeout, or vote requests would flood the network. Choose a shorter delay or a longer timeout.',
