@@ -135,13 +135,14 @@ function narrateRequests(world: World, requests: Requests): Narration {
 }
 
 function requestsWords(world: World, { choice, clients, load }: Requests): Wording {
-  const subject = { number: capital(counted(clients.length)), count: clients.length };
+  const count = clients.length;
+  const number = capital(counted(count));
   switch (choice) {
     case 'keys':
       return {
         what: t(
           '{count, plural, one {A client writes} other {{number} clients write}} key after key.',
-          subject,
+          { count, number },
         ),
         then:
           mapRegions(world).length === 1
@@ -152,10 +153,10 @@ function requestsWords(world: World, { choice, clients, load }: Requests): Wordi
       };
     case 'transfers':
       return {
-        what: t(
-          '{count, plural, one {A client moves} other {{number} clients move}} money.',
-          subject,
-        ),
+        what: t('{count, plural, one {A client moves} other {{number} clients move}} money.', {
+          count,
+          number,
+        }),
         then: isSound(world)
           ? t(
               'A transfer locks two accounts, and then commits both or neither. So the total stays the same.',

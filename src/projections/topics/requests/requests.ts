@@ -10,6 +10,7 @@ import {
 } from '../../../tikv/client/load.ts';
 import { SECOND, type Micros, type NodeId } from '../../../tikv/ids.ts';
 import type { StableWorld, World } from '../../state/world.ts';
+import { isHeavy } from '../traffic/loads.ts';
 import { measureTraffic } from '../traffic/measure.ts';
 
 export const REQUESTS_CHOICES = REQUESTS_KINDS;
@@ -44,6 +45,12 @@ export function requestsOf({ clients }: StableWorld): Requests | null {
     since,
   };
 }
+
+/** Whether the cluster has more messages than anyone can follow at real speed. */
+export const isBusy = (world: StableWorld): boolean => isHeavy(world) || requestsOf(world) !== null;
+
+export const hasOnlyRequests = (world: StableWorld): boolean =>
+  world.traffic.demand.rate === requestsOf(world)?.rate;
 
 export const startCommand = (load: RequestsLoad): Command => ({
   type: 'load',

@@ -3,7 +3,6 @@
 import type { Load } from '../../../tikv/client/load.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { StableWorld } from '../../state/world.ts';
-import { requestsOf } from '../requests/requests.ts';
 
 /** At or above this rate, in operations per second, there are too many messages to follow on screen. */
 export const HEAVY_RATE = 30;
@@ -23,9 +22,3 @@ export function trafficLoad({ clients }: StableWorld): TrafficLoad | null {
 
 export const isHeavy = (world: StableWorld): boolean =>
   world.traffic.demand.rate >= HEAVY_RATE || trafficLoad(world) !== null;
-
-/** Whether the cluster has more messages than anyone can follow at real speed. */
-export const isBusy = (world: StableWorld): boolean => isHeavy(world) || requestsOf(world) !== null;
-
-export const hasOnlyRequests = (world: StableWorld): boolean =>
-  world.traffic.demand.rate === requestsOf(world)?.rate;
