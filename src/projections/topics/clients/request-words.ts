@@ -1,6 +1,5 @@
 // Describes client requests and workloads in words.
 
-import { requestsChoiceName } from '../requests/requests.ts';
 import { assertNever } from '../../../base/assert.ts';
 import type { Bytes, BytesRange } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -156,9 +155,9 @@ const LOAD_NAMES: Readonly<Record<Load['kind'], () => string>> = {
   append: () => t('append (context: a kind of load)'),
   traffic: () => t('traffic (context: a kind of load)'),
   names: () => t('names (context: a kind of load)'),
-  keys: () => requestsChoiceName('keys'),
-  transfers: () => requestsChoiceName('transfers'),
-  'one-account': () => requestsChoiceName('one-account'),
+  keys: () => t('new keys'),
+  transfers: () => t('transfers'),
+  'one-account': () => t('one account'),
 };
 
 export const loadName = ({ kind }: Pick<Load, 'kind'>): string => LOAD_NAMES[kind]();

@@ -10,6 +10,7 @@ import {
 } from '../../../tikv/client/load.ts';
 import { SECOND, type Micros, type NodeId } from '../../../tikv/ids.ts';
 import type { StableWorld, World } from '../../state/world.ts';
+import { loadName } from '../clients/request-words.ts';
 import { isHeavy } from '../traffic/loads.ts';
 import { measureTraffic } from '../traffic/measure.ts';
 
@@ -85,13 +86,7 @@ export function requestsDone(world: StableWorld): number | null {
 export const usesSession = ({ kind }: Load): boolean =>
   kind === 'transfers' || kind === 'one-account';
 
-const NAMES: Readonly<Record<RequestsChoice, () => string>> = {
-  keys: () => t('new keys'),
-  transfers: () => t('transfers'),
-  'one-account': () => t('one account'),
-};
-
-export const requestsChoiceName = (choice: RequestsChoice): string => NAMES[choice]();
+export const requestsChoiceName = (kind: RequestsChoice): string => loadName({ kind });
 
 const HINTS: Readonly<Record<RequestsChoice, () => string>> = {
   keys: () => t('Write new keys, and later overwrite them. Regions fill up and split.'),
