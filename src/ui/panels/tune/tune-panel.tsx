@@ -49,7 +49,11 @@ function closeOnEscape(event: KeyboardEvent): void {
 
 export function TunePanel(): ReactNode {
   const panel = useRef<HTMLElement>(null);
-  useEffect(() => panel.current?.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus(), []);
+  useEffect(() => {
+    panel.current?.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus();
+    // On a short phone, the last control would otherwise be below the edge.
+    panel.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
   return (
     <section ref={panel} className="tune-panel" aria-label={t('Tune')} onKeyDown={closeOnEscape}>
       {TUNE_CONTROLS.map((control) => (
