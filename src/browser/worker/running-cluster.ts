@@ -4,7 +4,7 @@
 import { LabCore, type LinkProgress } from '../../lab/core/lab-core.ts';
 import { pageDialect } from '../../lab/dialects/meanings.ts';
 import { mismatchWords } from '../../projections/topics/commands/refusal-words.ts';
-import { isBusy } from '../../projections/topics/requests/requests.ts';
+import { isBusy } from '../../projections/topics/traffic/loads.ts';
 import type { RebaseResult } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { ReplayRefused } from '../../sim/replay.ts';

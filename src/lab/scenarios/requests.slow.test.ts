@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { versionsNow } from '../../projections/topics/transactions/key-lookup.ts';
 import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
-import { requestsDone, requestsOf } from '../../projections/topics/requests/requests.ts';
+import { requestsOf } from '../../projections/topics/requests/requests.ts';
+import { requestsDone } from '../../projections/topics/traffic/loads.ts';
 import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
 import { isBalance, newestValue } from '../../projections/state/mvcc.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';

@@ -8,14 +8,13 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { trafficKeysName } from '../../topics/clients/request-words.ts';
 import { changedLoad } from '../../topics/traffic/changed-load.ts';
-import { trafficLoad } from '../../topics/traffic/loads.ts';
+import { requestsDone, trafficLoad } from '../../topics/traffic/loads.ts';
 import {
   lastRequestsChoice,
   REQUESTS_DEFAULT_RATE,
   REQUESTS_RATE_MAX,
   requestsChoiceHint,
   requestsChoiceName,
-  requestsDone,
   requestsOf,
   type RequestsChoice,
 } from '../../topics/requests/requests.ts';

@@ -1,4 +1,4 @@
-// Says what the Requests control shows: the load that keeps the cluster at work, and how much of it gets done.
+// Says what the Requests control shows: the load that keeps the cluster at work.
 
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -8,11 +8,9 @@ import {
   type Load,
   type RequestsLoad,
 } from '../../../tikv/client/load.ts';
-import { SECOND, type Micros, type NodeId } from '../../../tikv/ids.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { StableWorld, World } from '../../state/world.ts';
 import { loadName } from '../clients/request-words.ts';
-import { isHeavy } from '../traffic/loads.ts';
-import { measureTraffic } from '../traffic/measure.ts';
 
 export const REQUESTS_CHOICES = REQUESTS_KINDS;
 export type RequestsChoice = RequestsLoad['kind'];
@@ -47,12 +45,6 @@ export function requestsOf({ clients }: StableWorld): Requests | null {
   };
 }
 
-/** Whether the cluster has more messages than anyone can follow at real speed. */
-export const isBusy = (world: StableWorld): boolean => isHeavy(world) || requestsOf(world) !== null;
-
-export const hasOnlyRequests = (world: StableWorld): boolean =>
-  world.traffic.demand.rate === requestsOf(world)?.rate;
-
 export const startCommand = (load: RequestsLoad): Command => ({
   type: 'load',
   client: load.clients[0]!,
@@ -69,18 +61,6 @@ export const requestsChoicesOf = (world: World): readonly RequestsChoice[] =>
 /** Returns the choice that is running or ran last. The slider starts this one. */
 export const lastRequestsChoice = ({ traffic }: StableWorld): RequestsChoice =>
   traffic.lastRequests ?? 'keys';
-
-const MEASURED_SECONDS = { least: 3, most: 5 };
-
-/** Returns how many requests were done per second lately, or null until this load has run long enough to tell. */
-export function requestsDone(world: StableWorld): number | null {
-  const requests = requestsOf(world);
-  if (requests === null) return null;
-  const seconds = world.traffic.current.second - Math.ceil(requests.since / SECOND);
-  return seconds < MEASURED_SECONDS.least
-    ? null
-    : measureTraffic(world, Math.min(seconds, MEASURED_SECONDS.most)).done;
-}
 
 /** Whether the load runs transactions in its client's session, which the user may need. */
 export const usesSession = ({ kind }: Load): boolean =>

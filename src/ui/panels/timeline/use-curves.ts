@@ -1,8 +1,7 @@
 // Decides whether the timeline shows traffic charts instead of leaders and individual writes.
 
 import type { World } from '../../../projections/state/world.ts';
-import { HEAVY_RATE } from '../../../projections/topics/traffic/loads.ts';
-import { isBusy } from '../../../projections/topics/requests/requests.ts';
+import { isBusy, HEAVY_RATE } from '../../../projections/topics/traffic/loads.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import { useLiveModel } from '../../state/cluster/live.ts';
 import { useTimelineZoom } from '../../state/selection/timeline-zoom.ts';

@@ -3,7 +3,7 @@
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { isRoutine } from '../../../projections/pictures/cluster/message-style.ts';
-import { isBusy } from '../../../projections/topics/requests/requests.ts';
+import { isBusy } from '../../../projections/topics/traffic/loads.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { WorldSource } from './world-source.ts';
 

@@ -3,8 +3,7 @@
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
 import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shows-traffic.ts';
-import { isHeavy } from '../../../projections/topics/traffic/loads.ts';
-import { isBusy } from '../../../projections/topics/requests/requests.ts';
+import { isBusy, isHeavy } from '../../../projections/topics/traffic/loads.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { lazyModule } from '../../components/lazy-component.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
