@@ -52,7 +52,7 @@ export function ColumnBands({ layout, remarks, opening }: ShapeProps): ReactNode
 }
 
 const KEY_LINE = 16;
-const TITLE_BOTTOM = { usual: 66, belowControl: 100 };
+const TITLE_BOTTOM = 66;
 
 /** Names the marks that have no room for words, in the corner above the stores' names. */
 export function MarksKey({
@@ -63,11 +63,8 @@ export function MarksKey({
   const { y } = boxIn(boxes, idOf.column(plan.ranges[0]?.startKey ?? ''));
   if (plan.storeHead < NAME_WIDTH.usual || plan.detail === 'plain') return null;
   // The picture's title may reach down into the corner.
-  const titleBottom = boxes.has(idOf.control)
-    ? TITLE_BOTTOM.belowControl
-    : overview.traffic
-      ? 0
-      : TITLE_BOTTOM.usual;
+  const title = boxes.get(idOf.title);
+  const titleBottom = title ? title.y + title.height : overview.traffic ? 0 : TITLE_BOTTOM;
   const top = options.hasCorner ? Math.max(y, titleBottom) : y;
   const room = Math.floor((y + COLUMN_HEAD - top) / KEY_LINE);
   const spaces = ranges.map(({ startKey }) => cardSpace(plan, startKey));

@@ -4,7 +4,9 @@ import { expect, test } from 'vitest';
 import { runAll, txnLabOf } from '../../../../testing/harness/drivers/lab-of.ts';
 import { laidOut, LAPTOP, SCREENS } from '../../../../testing/harness/drivers/lay-out-cluster.ts';
 import { layoutProblems } from '../../../../testing/harness/oracles/layout-problems.ts';
-import { idOf } from '../layout/layout.ts';
+import { overlaps } from '../../../drawing/geometry.ts';
+import { pointOn } from '../../../drawing/message-path.ts';
+import { boxIn, idOf } from '../layout/layout.ts';
 
 const SIZES = [...SCREENS, { ...LAPTOP, width: 700, height: 600 }];
 
@@ -34,6 +36,17 @@ test('the control keeps its place whatever the clients and PD do', async () => {
     }
     await runAll(lab, ['wait 2s']);
   }
+});
+
+test('no label on a client’s way covers the picture’s title', async () => {
+  const lab = await txnLabOf(1, { stores: 3, clients: 2 });
+  await runAll(lab, ['wait 4s']);
+  const { layout, routes } = laidOut(lab.world, { ...LAPTOP, control: 'requests' });
+  const title = boxIn(layout.boxes, idOf.title);
+  const lane = routes.between('c1', 's3', 1)!;
+  const labels = routes.clearParts(lane, 90).map((part) => routes.labelAt(pointOn(lane, part), 90));
+  expect(title.width * labels.length).toBeGreaterThan(0);
+  expect(labels.filter((label) => overlaps(label, title))).toEqual([]);
 });
 
 test.each(['keys', 'one-account'])(

@@ -37,6 +37,9 @@ export const GROUP_GAP = { zone: 14, side: 20 };
 /** The width of a side's caption, and the height of its line, if the side's clients and PD are beside it. */
 const SIDE_HEAD = { caption: 470, height: STRIP.oneLine + 10 };
 
+/** Where the style sheet puts the picture's title while the strip has the control. Labels keep out of it. */
+const TITLE_BELOW_STRIP = { x: 24, y: 54, width: 100, height: 46 };
+
 export interface GridOptions {
   readonly ranges?: readonly PictureRange[];
   readonly wanted?: WantedColumns;
@@ -162,6 +165,7 @@ export function planGrid(
     : NAME_WIDTH[isUpright ? 'upright' : narrow ? 'phone' : 'usual'];
 
   const boxes = new Map<string, Box>(actors.boxes);
+  if (size.control && size.hasCorner) boxes.set(idOf.title, TITLE_BELOW_STRIP);
   const top = actors.bottom + lane;
   let y = top + COLUMN_HEAD;
   groups.forEach(({ stores }, i) => {

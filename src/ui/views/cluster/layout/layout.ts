@@ -16,6 +16,8 @@ export type Boxes = ReadonlyMap<string, Box>;
 export const idOf = {
   pd: 'planner',
   control: 'control',
+  /** The picture's title and its link, where they lie below the strip. */
+  title: 'title',
   /** The card around the clients of Requests. */
   senders: 'senders',
   column: (startKey: Bytes): string => `column/${startKey}`,
