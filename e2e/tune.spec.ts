@@ -15,11 +15,11 @@ test('Tune shows the values in effect, changes them, and says why one cannot wor
   await openStopped(page, '?bench&seed=1');
   for (const line of ['wait 2s', 'tune region-size 100']) await run(page, line);
   await opener.click();
-  await expect(valueOf('Region size')).toHaveText('100 keys');
+  await expect(valueOf('Region size')).toHaveText('100 rows');
   expect(await axeFindings(page)).toEqual([]);
 
-  await control('Election timeout').getByRole('button', { name: '40 ms' }).click();
-  await expect(valueOf('Election timeout')).toHaveText('40 ms');
+  await control('Election timeout').getByRole('button', { name: '50 ms' }).click();
+  await expect(valueOf('Election timeout')).toHaveText('50 ms');
   await run(page, 'wait 1s');
   await expect(sidePanel(page).getByRole('heading', { name: /^Leaders topple/ })).toBeVisible();
   await story(page).getByRole('button', { name: /^Undo/ }).first().click();

@@ -192,7 +192,7 @@ test('other settings can still change while the delay exceeds the timeout', asyn
   const lab = await labAfter(['tune delay 1s', 'config set client.lease-reads true']);
   expect(await lab.run('tune')).toMatchObject({
     text: expect.stringMatching(
-      /Replicas: 3\nNetwork delay: 1.0\ss\n.*1.0\ss\nRegion size: 24 keys/,
+      /Replicas: 3\nNetwork delay: 1.0\ss\n.*1.0\ss\nRegion size: 24 rows/,
     ),
   });
 });
@@ -223,7 +223,7 @@ test.each<[string, RegExp, string[]?, Partial<ClusterConfig>?]>([
   ['tune timeout 10ms', /from 20\sms to 10.0\ss/],
   ['tune timeout 40ms', /at most 10 times the election timeout/, ['tune delay 500ms']],
   ['tune timeout 125ms', /multiple of 10\sms/],
-  ['tune region-size 5', /from 6 keys/],
+  ['tune region-size 5', /from 6 rows/],
   ['tune timout 1s', /Did you mean `timeout`/],
   ['tune timeout', /Missing value/],
   ['config set network.latency 5', /tune delay/],

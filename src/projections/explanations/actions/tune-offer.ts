@@ -80,7 +80,7 @@ function tooManyRegions(world: World, value: number): ActionOffer | null {
   if (regions <= TUNED_REGIONS_MAX) return null;
   return unavailable(
     t(
-      'The cluster’s {keys, number} keys would need about {regions, number} Regions, and Tune stops at {most}. Choose a larger size.',
+      'The cluster’s {keys, number} rows would need about {regions, number} Regions, and Tune stops at {most}. Choose a larger size.',
       { keys, regions, most: TUNED_REGIONS_MAX },
     ),
   );

@@ -1,5 +1,5 @@
 // Narrates a cluster under Requests. The headline follows the user's own action while it lasts. After that it reports
-// elections, PD's moves and the first conflict, but never a single request, so that time does not slow down.
+// elections, the first conflict, splits and PD's moves, but never a single request, so that time does not slow down.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
@@ -25,6 +25,7 @@ import {
   type Wording,
 } from './narration.ts';
 import { narrateRepairs } from './regions.ts';
+import { freshSplit, narrateSplit } from './fresh-split.ts';
 
 /** How long a result stays in the headline. That is time to read it even at real speed. */
 const HEADLINE_TIME: Micros = 3 * SECOND;
@@ -43,9 +44,10 @@ export function narrateBusyCluster(
   const news =
     narrateElections(world, last) ??
     pdOutage(world) ??
-    narrateRepairs(world, at, 0) ??
     narrateNews(world, at) ??
     firstConflict(world, at, requests) ??
+    narrateGrowth(world, at, requests) ??
+    narrateRepairs(world, at, 0) ??
     narrateBalancing(world, at, requests) ??
     narrateStoresOut(world, requests) ??
     narrateRequests(world, requests);
@@ -86,6 +88,18 @@ function firstConflict(world: World, at: Micros, { since }: Requests): Narration
       { client: loser.client, key },
     ),
   );
+}
+
+/** Reports a fresh split. Under transfers, no key is new, so the headline has to say what filled the Region. */
+function narrateGrowth(world: World, at: Micros, { load }: Requests): Narration | null {
+  const split = freshSplit(world, at);
+  if (split === undefined) return null;
+  const narration = narrateSplit(world, at, split);
+  if (!split.isFull || load.accounts === undefined) return narration;
+  const then = t(
+    'Every transfer adds new versions of its accounts, and each version is a row. Each part is now a Region with its own log and leader.',
+  );
+  return { ...narration, then };
 }
 
 const movesReplica = ({ plan }: OperatorState): boolean => plan.reason.type === 'size';

@@ -37,7 +37,7 @@ const isWrite = (issued: UserCommand | undefined): issued is UserCommand =>
   issued?.command.type === 'request' && issued.command.request.type === 'put';
 
 /** Returns the split that has the headline now. One that comes while an earlier one is being read does not replace it. */
-function freshSplit({ deeds, timeline }: World, at: Micros): SplitMark | undefined {
+export function freshSplit({ deeds, timeline }: World, at: Micros): SplitMark | undefined {
   const action = deeds.list.findLast((issued, i) => {
     const previous = deeds.list[i - 1];
     return !(isWrite(issued) && isWrite(previous) && issued.at - previous.at < BURST_GAP);

@@ -73,10 +73,7 @@ export function narrate(
         faultStory(world, lastCommand)));
   const requests = requestsOf(world);
   if (requests !== null)
-    return (
-      narrateTie(world) ??
-      withFreshSplit(world, at, narrateBusyCluster(world, at, requests, story ?? null))
-    );
+    return narrateTie(world) ?? narrateBusyCluster(world, at, requests, story ?? null);
   const usual = story
     ? (changeAfter(world, at, story) ?? story.narration)
     : fallbackNarration(world, at);

@@ -120,10 +120,10 @@ test('a smaller size splits Regions, and the headline then returns to Requests',
   const cluster = await listener(1);
   const heard = await hearFor(cluster, 4, 'requests keys 5/s', 'wait 2s', 'tune region-size 6');
   expect(headlines(heard)).toEqual([
-    'A Region now splits at 6 keys.',
+    'A Region now splits at 6 rows.',
     'Regions split at the new limit.',
   ]);
-  expect(headlineWhy(cluster)).toMatch(/^You set the Region size to 6 keys, and Region \d+ split/);
+  expect(headlineWhy(cluster)).toMatch(/^You set the Region size to 6 rows, and Region \d+ split/);
   expect((await hearFor(cluster, 4)).at(-1)?.kind).not.toBe('tuned');
   expect(cluster.problems).toEqual([]);
 });

@@ -47,12 +47,12 @@ test.each<[LoomEvent['type'], string, string]>([
   [
     'raftstore/region-split',
     `${EIGHT_KEYS}; tune region-size 6; wait 2s`,
-    'the Region size to 6 keys',
+    'the Region size to 6 rows',
   ],
   [
     'raftstore/region-merged',
     `config set schedule.split-merge-interval 0; ${EIGHT_KEYS}; tune region-size 6; wait 2s; tune region-size 48; wait 5s`,
-    'the Region size to 48 keys',
+    'the Region size to 48 rows',
   ],
 ])('%s is blamed on the change in: %s', async (type, lines, change) => {
   expect((await explainLast(type, lines)).summary).toContain(`You set ${change}`);

@@ -58,7 +58,7 @@ const MEASURING_ERROR = 0.65;
 export function shortRate(world: World): number | null {
   const done = requestsDone(world);
   const wanted = requestsOf(world)?.rate ?? 0;
-  return done !== null && done < wanted - MEASURING_ERROR ? Math.round(10 * done) / 10 : null;
+  return done !== null && done < wanted - MEASURING_ERROR ? done : null;
 }
 
 export interface DemandOption {

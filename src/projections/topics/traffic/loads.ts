@@ -38,7 +38,6 @@ export function requestsDone(world: StableWorld): number | null {
   const requests = requestsOf(world);
   if (requests === null) return null;
   const seconds = world.traffic.current.second - Math.ceil(requests.since / SECOND);
-  return seconds < MEASURED_SECONDS.least
-    ? null
-    : measureTraffic(world, Math.min(seconds, MEASURED_SECONDS.most)).done;
+  if (seconds < MEASURED_SECONDS.least) return null;
+  return Math.round(10 * measureTraffic(world, Math.min(seconds, MEASURED_SECONDS.most)).done) / 10;
 }

@@ -76,7 +76,7 @@ test('below a round trip, leaders topple although no store fails, until the time
   expect(falls(usual)).toBe(0);
   expect(falls(await after('tune timeout 300ms; wait 3s'))).toBe(0);
 
-  const lab = await after('tune timeout 40ms; wait 3s');
+  const lab = await after('tune timeout 50ms; wait 3s');
   expect(sentence(lab, 'timeout')).toBe('Too short: new leaders topple.');
   expect(falls(lab)).toBeGreaterThan(1);
   await run(lab, 'tune timeout 1s; wait 3s');
@@ -103,7 +103,7 @@ test('a leader can hold on through a longer delay, but a new one topples', async
 test('a lone replica leads on, however short the timeout is', async () => {
   const lab = await after('tune replicas 1; wait 3s');
   const before = falls(lab);
-  await run(lab, 'tune timeout 40ms; wait 2s');
+  await run(lab, 'tune timeout 50ms; wait 2s');
   expect(sentence(lab, 'timeout')).toBe('A lone replica waits for no answers.');
   expect(falls(lab)).toBe(before);
 });

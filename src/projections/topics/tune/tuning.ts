@@ -14,7 +14,7 @@ export { TUNE_CONTROLS, type TuneControl } from '../../../tikv/tuning.ts';
 export const TUNE_VALUES: Readonly<Record<TuneControl, readonly number[]>> = {
   replicas: [1, 3, 5, 7],
   delay: [5000, 30_000, 100_000, 200_000],
-  timeout: [40_000, 300_000, 1_000_000, 3_000_000],
+  timeout: [50_000, 300_000, 1_000_000, 3_000_000],
   'region-size': [6, 12, 24, 48],
 };
 
@@ -38,11 +38,11 @@ const NAMES: Readonly<Record<TuneControl, () => string>> = {
 
 export const tuneName = (control: TuneControl): string => NAMES[control]();
 
-/** Formats a control's value, such as `5`, `300 ms` or `12 keys`. */
+/** Formats a control's value, such as `5`, `300 ms` or `12 rows`. Each version of a key is a row. */
 export function tuneValueWords(control: TuneControl, value: number): string {
   if (control === 'replicas') return commas(value);
   return control === 'region-size'
-    ? t('{count, plural, one {# key} other {# keys}}', { count: value })
+    ? t('{count, plural, one {# row} other {# rows}}', { count: value })
     : duration(value);
 }
 

@@ -36,6 +36,7 @@ import {
   type CurveRows,
 } from './curves-model.ts';
 import { SecondPicker } from './second-picker.tsx';
+import { requestsDone } from '../../../projections/topics/traffic/loads.ts';
 
 export interface CurvesProps extends TimelineViewProps {
   /** Whether the chart is shown without the time controls, in which case it cannot be scrubbed. */
@@ -199,8 +200,10 @@ function Plots({ seconds, paths, layout, rows }: PlotsProps): ReactNode {
 /** Shows the values for the last complete second before the playhead. */
 function CurrentValues({ rows, phone }: { rows: CurveRows; phone: boolean }): ReactNode {
   const { source } = useLive();
-  const { done: rate = 0, median = null } =
+  const { done = 0, median = null } =
     useModel((_, now) => secondBefore(source.live, now), [source]) ?? {};
+  // At the low rates of Requests, one second says little, and the figure must match the one beside their slider.
+  const rate = useModel(requestsDone) ?? done;
   const time = median === null ? '–' : duration(median);
   return (
     <dl className="curve-figures" data-large={rows.axis !== null || undefined}>
