@@ -2,6 +2,7 @@
 
 import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
 import type { Micros } from '../../../tikv/ids.ts';
+import { FOLLOWED_MAX } from './idle-delay.ts';
 import { useSessionState } from './live.ts';
 
 /** The speeds (virtual time per real second) above which heartbeats, and then all messages, are too fast to see. */
@@ -15,6 +16,8 @@ export function useMessageVisibility() {
     playing,
     rate,
     heartbeats: !playing || rate <= HEARTBEATS_FROM,
+    /** The entries of Requests are dots too, but fewer, so they can still be followed at a higher speed. */
+    entries: rate <= FOLLOWED_MAX,
     messages: !playing || rate <= TOO_FAST,
   };
 }

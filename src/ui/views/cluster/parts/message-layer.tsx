@@ -83,7 +83,9 @@ export function MessageLayer(props: Props): ReactNode {
         progressOf(flight, now) !== null,
     );
     // While time runs, ticks are animated outside React. When it is paused, they are selectable like any other message.
-    routine.current = all.filter(isQuiet);
+    routine.current = all.filter((flight) =>
+      isTick(flight) ? visibility.heartbeats : isOfRequests(flight),
+    );
     const drawn = (visibility.playing ? all.filter((flight) => !isQuiet(flight)) : all)
       .toSorted((a, b) => rankOf(a) - rankOf(b))
       .slice(0, DRAWN_MAX);
@@ -114,9 +116,10 @@ export function MessageLayer(props: Props): ReactNode {
   );
   return (
     <div onKeyDown={focusByArrows('[data-message]')}>
-      {visibility.playing && visibility.heartbeats && (
-        <Ticks flights={() => routine.current} routes={routes} speed={visibility.rate} />
-      )}
+      {visibility.playing &&
+        (props.overview.senders ? visibility.entries : visibility.heartbeats) && (
+          <Ticks flights={() => routine.current} routes={routes} speed={visibility.rate} />
+        )}
       <svg className="cluster-layer" aria-hidden="true">
         {messages.map(
           ({ flight: { id, doomed }, lane, tone, words }) =>
