@@ -12,8 +12,8 @@ import { WorldSource } from './world-source.ts';
 const FRAME_MS = 16;
 
 /** Starts a frame loop over a session whose engine answers each request within a frame. */
-async function loopUnder(load: string | null, speed = 1e6) {
-  const records = await recorded(3, {}, load === null ? [5] : [4, load, 1]);
+async function loopUnder(load: string | null, speed = 1e6, later: string[] = []) {
+  const records = await recorded(3, {}, load === null ? [5] : [4, load, 1, ...later]);
   const clock = manualClock(wallClock);
   const counts = { requests: 0, frames: 0, notifications: 0 };
   replaceClock({
@@ -77,6 +77,17 @@ test('a heavy load is drawn a few times a second, and a command in the next fram
 
 test('a light load gets every frame', async () => {
   const { during } = await loopUnder('load uniform 5/s');
+  expect(during(1600).requests).toBe(100);
+});
+
+test('Requests at their default speed get no frames', async () => {
+  const { during } = await loopUnder('requests transfers 5/s', 250_000);
+  expect(during(2400)).toMatchObject({ requests: 12, frames: 0 });
+});
+
+test('an election under Requests gets every frame', async () => {
+  const steps = ['wait 2s', 'kill leader', 'wait 10ms'];
+  const { during } = await loopUnder('requests transfers 5/s', 250_000, steps);
   expect(during(1600).requests).toBe(100);
 });
 

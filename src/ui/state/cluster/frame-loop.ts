@@ -1,8 +1,8 @@
 // The page's single animation loop. Each frame advances the session, notifies the stage (the main picture) and runs the
 // animations. Panels are notified about twelve times a second. No frames are requested while time is stopped and
 // nothing changes. The loop has two cheaper modes, in which a timer advances the session:
-// - Idling, while only heartbeats move. Records are drawn once, the mere passing of time a few times a second, and the
-//   browser's compositor moves the heartbeats.
+// - Idling, while only dots move, for heartbeats or Requests. Records are drawn once, the mere passing of time a few
+//   times a second, and the browser's compositor moves the dots.
 // - Batching, under heavy load. Only a change, such as a command's records or a move into the past, gets a frame. A
 //   demo that is filmed frame by frame never batches.
 

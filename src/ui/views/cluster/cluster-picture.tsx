@@ -11,6 +11,7 @@ import {
 } from '../../../projections/pictures/cluster/stores-overview.ts';
 import { cardsOn, overviewOn } from '../../../projections/pictures/cluster/topics/topic.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { requestsOf } from '../../../projections/topics/requests/requests.ts';
 import type { Size } from '../../components/use-size.ts';
 import { px } from '../../drawing/place.ts';
 import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
@@ -30,8 +31,9 @@ import { useTools } from './use-tools.ts';
 import { useWantedColumns } from './use-wanted-columns.ts';
 import { useIsBusy, useTraffic, type TrafficParts } from './use-traffic.ts';
 
-/** With more Regions than this, the cards update at the side panels' slower rate instead of on every frame. */
-const isLarge = ({ regions }: World): boolean => Object.keys(regions).length > 16;
+/** With many Regions or under Requests, the cards update at the side panels' slower rate instead of on every frame. */
+const changesOften = (world: World): boolean =>
+  Object.keys(world.regions).length > 16 || requestsOf(world) !== null;
 
 export const ClusterPicture = memo(function ClusterPicture(
   props: PictureOptions & Size,
@@ -45,7 +47,7 @@ export const ClusterPicture = memo(function ClusterPicture(
   const isBusy = useIsBusy();
   const element = useRef<HTMLDivElement>(null);
   const { source } = useLive();
-  const isThrottled = useModel(isLarge) || isBusy;
+  const isThrottled = useModel(changesOften) || isBusy;
   const extras = useExtras();
   const tools = useTools();
   const overview = usePacedModel(
