@@ -41,6 +41,10 @@ export const measureRequests = (rounds: number): Promise<Measurement[]> =>
           ? openSixStorePage(browser, '100/s')
           : openRequestsPage(browser, name));
         figures.push(...withPrefix(name, await watch(browser, page, SECONDS)));
+        if (name !== 'traffic') {
+          await run(page, 'speed 250ms');
+          figures.push(...withPrefix(`${name} at 1/4`, await watch(browser, page, SECONDS / 4)));
+        }
         await page.close();
       }
     const valuesOf = (name: string): number[] =>
@@ -80,7 +84,7 @@ const openRequestsPage = (browser: Browser, choice: string): Promise<Page> =>
     'wait 3s',
     'try store',
     `requests ${choice} 5/s`,
-    'wait 45s',
+    'wait 120s',
     'speed 1s',
   ]);
 
