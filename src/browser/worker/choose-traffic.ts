@@ -1,5 +1,5 @@
-// Chooses the cluster that the Traffic view opens. It reuses an existing cluster where
-// possible, so that repeated visits neither pile up clusters nor overwrite one.
+// Chooses the cluster that the Traffic view opens. It reuses an existing cluster where possible, so that repeated visits
+// neither pile up clusters nor overwrite one.
 
 import { t } from '../../language/translate.ts';
 import { TRAFFIC_CLUSTER } from '../../projections/topics/traffic/traffic-cluster.ts';

@@ -63,8 +63,9 @@ export const PLAYING_SCREENSHOTS: Readonly<Record<string, ScreenshotScript>> = {
       { part: loom.locator('.deck-timeline'), at: [0.9, 0.4] },
       { part: button(demo, 'Messages'), at: [1, 0.5] },
       { part: button(demo, 'Course'), at: [1, 0.5] },
-      { part: loom.locator('.invariants-chip'), at: [0.5, 1] },
-      { part: button(demo, 'Search or type a command'), at: [0.5, 1] },
+      { part: loom.locator('.invariants-chip'), at: [0.5, 1.25] },
+      { part: button(demo, 'Search or type a command'), at: [0.5, 1.25] },
+      { part: loom.getByRole('group', { name: 'Requests', exact: true }), at: [0, 0.5] },
     ]);
     return wholeWindow(demo);
   },
