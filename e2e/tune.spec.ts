@@ -1,6 +1,6 @@
 // Tests Tune's panel with the mouse and the keyboard.
 
-import { byPalette, noticeBar, sidePanel, story } from './support/bench.ts';
+import { byPalette, fromClusterMenu, noticeBar, sidePanel, story } from './support/bench.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { expect, test } from './support/test.ts';
@@ -39,4 +39,14 @@ test('Tune shows the values in effect, changes them, and says why one cannot wor
   await page.keyboard.press('Escape');
   await expect(panel).toBeHidden();
   await expect(opener).toBeFocused();
+});
+
+test('Settings leads from the election timeout to Tune', async ({ page }) => {
+  await openStopped(page, '?bench&seed=1');
+  await fromClusterMenu(page, 'Settings');
+  const dialog = page.getByRole('dialog', { name: 'Settings of this cluster' });
+  await dialog.getByRole('searchbox').fill('raft-election-timeout-ticks');
+  await dialog.getByRole('button', { name: 'Change it in Tune' }).first().click();
+  await expect(dialog).toBeHidden();
+  await expect(page.getByRole('region', { name: 'Tune' })).toBeVisible();
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { versionsNow } from '../../projections/topics/transactions/key-lookup.ts';
 import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
 import { requestsOf } from '../../projections/topics/requests/requests.ts';
-import { requestsDone } from '../../projections/topics/traffic/loads.ts';
+import { requestsDone, requestsRetried } from '../../projections/topics/traffic/loads.ts';
 import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
 import { isBalance, newestValue } from '../../projections/state/mvcc.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
@@ -40,7 +40,8 @@ test.each(['keys', 'transfers', 'one-account'])(
       const rows = versionsNow(lab.world).reduce((sum, { writes }) => sum + writes.length, 0);
       sizes.push({ rows, regions: mapRegions(lab.world).length });
     }
-    const [early, late] = [sizes.slice(0, WARM_UP), sizes.slice(WARM_UP)];
+    const early = sizes.slice(0, WARM_UP);
+    const late = sizes.slice(WARM_UP);
     const most = (list: typeof sizes, name: 'rows' | 'regions') =>
       Math.max(...list.map((each) => each[name]));
     expect(most(early, 'regions')).toBeGreaterThan(4);
@@ -61,6 +62,25 @@ test('transfers rarely conflict, and those of one account do', async () => {
   const [count, done] = await conflicts('one-account');
   expect(count).toBeGreaterThan(5);
   expect(done).toBeLessThan(2);
+});
+
+test('the rate of retries counts the conflicts of the last five seconds', async () => {
+  const { world } = await visitor('requests one-account 3/s', 'wait 12s');
+  const second = world.traffic.current.second;
+  const recent = world.transactions.list
+    .map(({ conflict }) => Math.floor((conflict?.at ?? 0) / 1e6))
+    .filter((each) => each >= second - 5 && each < second);
+  expect(recent.length).toBeGreaterThan(3);
+  expect(requestsRetried(world)).toBe(recent.length / 5);
+  const calm = await visitor('requests transfers 3/s', 'wait 12s');
+  expect(requestsRetried(calm.world)).toBe(0);
+});
+
+test('the rate of finished requests leaves out the seconds before a fault', async () => {
+  const lab = await visitor('requests keys 5/s', 'wait 8s', 'kill s1', 'kill s2', 'wait 1s');
+  expect(requestsDone(lab.world)).toBeNull();
+  await runAll(lab, ['wait 3s']);
+  expect(requestsDone(lab.world)).toBe(0);
 });
 
 test('new keys leave the user’s keys alone, also after a change of rate', async () => {

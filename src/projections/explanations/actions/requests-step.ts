@@ -15,7 +15,8 @@ export function requestsStep(
   if (!hasManyRegions(world)) return null;
   const storeCount = storesOf(world).length;
   const hasNoSpare = mapRegions(world).every(({ stores }) => stores.length === storeCount);
-  if (hasNoSpare && offerOf(world, { type: 'store' }).ok)
+  // Another store would not help transfers that compete for one account.
+  if (choice !== 'one-account' && hasNoSpare && offerOf(world, { type: 'store' }).ok)
     return { label: t('Add a store'), request: { type: 'store' } };
   if (!world.timeline.faults.some(({ at, command }) => command.type === 'kill' && at >= since))
     return { label: t('Kill a leader'), request: { type: 'kill' } };

@@ -22,6 +22,7 @@ test('only the first conflict gets the headline', async () => {
   const cluster = await listener(2);
   const heard = await hearFor(cluster, 12, 'requests one-account 3/s');
   expect(heard.filter(({ what }) => what === 'Two transactions conflict at ann.')).toHaveLength(1);
+  expect(heard.map(({ kind }) => kind)).not.toContain('split');
   expect(cluster.problems).toEqual([]);
 });
 

@@ -90,10 +90,13 @@ function firstConflict(world: World, at: Micros, { since }: Requests): Narration
   );
 }
 
-/** Reports a fresh split. Under transfers, no key is new, so the headline has to say what filled the Region. */
+/**
+ * Reports a fresh split. Under transfers, no key is new, so the headline has to say what filled the Region. With one
+ * account, the conflicts are the subject, and splits are left to the story.
+ */
 function narrateGrowth(world: World, at: Micros, { load }: Requests): Narration | null {
   const split = freshSplit(world, at);
-  if (split === undefined) return null;
+  if (split === undefined || load.kind === 'one-account') return null;
   const narration = narrateSplit(world, at, split);
   if (!split.isFull || load.accounts === undefined) return narration;
   const then = t(

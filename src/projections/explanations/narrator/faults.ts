@@ -180,7 +180,7 @@ export function narrateElections(world: World, issued: UserCommand | undefined):
     return narrating('electing', pace, [...claims, { type: 'campaigned', since }])(
       t('The stores vote for a leader.'),
       isSound(world)
-        ? t('The winner needs a majority, and only a store with every confirmed write can get one.')
+        ? t('The winner needs a majority, and only a store with every confirmed write can win.')
         : null,
     );
   const narrateAs = narrating('leader-out', pace, claims);

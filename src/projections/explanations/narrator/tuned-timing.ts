@@ -21,7 +21,7 @@ export function delayStory(world: World, at: Micros, change: TuneChange): TuneSt
   const roundTrip = duration(roundTripOf(tuningOf(world)));
   const narration = narrating('tuned', 'rest', [tunedClaim(change)])(
     t('A round trip now takes {roundTrip}.', { roundTrip }),
-    t('A write waits for several, one after another.'),
+    t('A write waits for several round trips, one after another.'),
   );
   return (
     leadersStory(world, at, change) ??

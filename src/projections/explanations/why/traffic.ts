@@ -22,10 +22,20 @@ import {
 import { lastLoadCommand } from './causes/requests.ts';
 import { whyOperation } from './clients/operation.ts';
 
+/** At the low rates of Requests, a single second may hold only a request that met no obstacle. */
+const SECONDS_COMPARED = 5;
+
+const slowestRequest = ({ traffic }: Query['world']): number | null =>
+  traffic.seconds
+    .filter(({ done }) => done > 0)
+    .slice(-SECONDS_COMPARED)
+    .toSorted((a, b) => (a.p99 ?? 0) - (b.p99 ?? 0))
+    .at(-1)?.slowest ?? null;
+
 export function whyTraffic(query: Query): Explanation {
   const { world } = query;
   // The diagnosis knows only the stages of raw requests. Under Requests, one slow request shows where the time goes.
-  const slowest = world.traffic.seconds.findLast(({ done }) => done > 0)?.slowest ?? null;
+  const slowest = slowestRequest(world);
   if (slowest !== null && hasOnlyRequests(world)) return whyOperation(query, slowest);
   const measured = bottleneckOf(world);
   // Use the diagnosis on screen, not the latest measurement, so that the explanation matches the headline.

@@ -157,6 +157,8 @@ export const isSending = ({ phase }: ClientCard): boolean => phase === 'sending'
 export interface SendersCard extends ActorCaption {
   /** The number of locked keys, or null if the load takes no locks. */
   readonly locked: number | null;
+  /** The retries per second, if the clients compete for one account and the rate is known. */
+  readonly retries: number | null;
 }
 
 export interface PdCard extends ActorCaption {

@@ -7,6 +7,7 @@ import { LOAD_AMOUNT } from '../../../tikv/client/requests-load.ts';
 import { shown } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { requestsOf, usesSession } from '../../topics/requests/requests.ts';
+import { requestsRetried } from '../../topics/traffic/loads.ts';
 import { heldLocks } from '../../topics/transactions/transaction.ts';
 import {
   isSending,
@@ -47,5 +48,6 @@ export function sendersCard(world: World, clients: readonly ClientCard[]): Sende
   return {
     ...sendingCaption(load, clients.filter(isSending).length),
     locked: usesSession(load) ? heldLocks(world).length : null,
+    retries: load.kind === 'one-account' ? requestsRetried(world) : null,
   };
 }

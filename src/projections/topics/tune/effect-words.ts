@@ -10,7 +10,7 @@ export function effectSentence(control: TuneControl, values: TunedValues): strin
   switch (control) {
     case 'replicas':
       return t(
-        '{count, plural, =0 {One failed store stops a Region.} one {A Region survives one failed store.} other {A Region survives {number} failed stores.}}',
+        '{count, plural, =0 {One failed store stops a Region.} one {Enough to survive one failed store.} other {Enough to survive {number} failed stores.}}',
         { count: spare, number: counted(spare) },
       );
     case 'delay':
@@ -19,7 +19,7 @@ export function effectSentence(control: TuneControl, values: TunedValues): strin
       if (values.replicas === 1) return t('A lone replica waits for no answers.');
       return topplesLeaders(values)
         ? t('Too short: new leaders topple.')
-        : t('Below a round trip, new leaders topple.');
+        : t('Below {time}, new leaders would topple.', { time: duration(roundTripOf(values)) });
     case 'region-size':
       return t('A Region splits when it gets this large.');
   }

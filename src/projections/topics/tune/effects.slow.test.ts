@@ -45,9 +45,9 @@ const falls = (lab: ClusterLab): number =>
 
 test.each([
   [1, 0, 'One failed store stops a Region.'],
-  [3, 1, 'A Region survives one failed store.'],
-  [5, 2, 'A Region survives two failed stores.'],
-  [7, 3, 'A Region survives three failed stores.'],
+  [3, 1, 'Enough to survive one failed store.'],
+  [5, 2, 'Enough to survive two failed stores.'],
+  [7, 3, 'Enough to survive three failed stores.'],
 ])('%i replicas survive %i failures, and no more', async (replicas, failures, words) => {
   for (const killed of [failures, failures + 1]) {
     const lab = await after(`tune replicas ${replicas}; wait 4s`);
@@ -72,7 +72,7 @@ test('a write waits for several round trips of twice the delay', async () => {
 
 test('below a round trip, leaders topple although no store fails, until the timeout is put back', async () => {
   const usual = await after('wait 3s');
-  expect(sentence(usual, 'timeout')).toBe('Below a round trip, new leaders topple.');
+  expect(sentence(usual, 'timeout')).toBe('Below 60 ms, new leaders would topple.');
   expect(falls(usual)).toBe(0);
   expect(falls(await after('tune timeout 300ms; wait 3s'))).toBe(0);
 

@@ -36,7 +36,8 @@ import {
   type CurveRows,
 } from './curves-model.ts';
 import { SecondPicker } from './second-picker.tsx';
-import { requestsDone } from '../../../projections/topics/traffic/loads.ts';
+import { shortRate } from '../../../projections/pictures/cluster/demand.ts';
+import { requestsDone, typicalRequestTime } from '../../../projections/topics/traffic/loads.ts';
 
 export interface CurvesProps extends TimelineViewProps {
   /** Whether the chart is shown without the time controls, in which case it cannot be scrubbed. */
@@ -200,16 +201,17 @@ function Plots({ seconds, paths, layout, rows }: PlotsProps): ReactNode {
 /** Shows the values for the last complete second before the playhead. */
 function CurrentValues({ rows, phone }: { rows: CurveRows; phone: boolean }): ReactNode {
   const { source } = useLive();
-  const { done = 0, median = null } =
-    useModel((_, now) => secondBefore(source.live, now), [source]) ?? {};
+  const last = useModel((_, now) => secondBefore(source.live, now), [source]);
   // At the low rates of Requests, one second says little, and the figure must match the one beside their slider.
-  const rate = useModel(requestsDone) ?? done;
+  const rate = useModel(requestsDone) ?? last?.done ?? 0;
+  const median = useModel(typicalRequestTime) ?? last?.median ?? null;
+  const isShort = useModel(shortRate) !== null;
   const time = median === null ? '–' : duration(median);
   return (
     <dl className="curve-figures" data-large={rows.axis !== null || undefined}>
       <div style={{ top: px(Math.min(rows.done.foot, rows.time.foot - 39)) }}>
         <dt>{t('Done (context: requests that were completed)')}</dt>
-        <dd data-done={rate > 0 || undefined}>
+        <dd data-done={(rate > 0 && !isShort) || undefined}>
           {phone ? t('{rate}/s', { rate }) : t('{rate} a second', { rate })}
         </dd>
       </div>

@@ -7,8 +7,8 @@ import type { World } from '../../../projections/state/world.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import type { WorldSource } from '../cluster/world-source.ts';
 
-/** Traffic runs at real speed, so this is about the time that it takes to read the headline. */
-const SHOWN_FOR: Micros = 5 * SECOND;
+/** Traffic runs at real speed. The new picture draws the eye first, so the headline has to outlast that. */
+const SHOWN_FOR: Micros = 20 * SECOND;
 
 interface Arrival {
   readonly history: number;

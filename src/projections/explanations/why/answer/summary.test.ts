@@ -114,7 +114,7 @@ test('a setting is blamed for a slow write, a long election and a split', async 
   const grown = await labAfter(['load append 40/s for 1s', 'wait 2s']);
   const split = grown.journal.ofType('raftstore/region-split')[0];
   expect(await summaryOf(grown, `why event ${split?.n}`)).toBe(
-    'The setting coprocessor.region-max-keys is 24, and Region 1 split at that size.',
+    'The setting coprocessor.region-max-keys is 24, and Region 1 had reached that size.',
   );
 });
 

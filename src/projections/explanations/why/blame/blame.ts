@@ -128,7 +128,7 @@ function completeReason(query: Query, cause: Cause): SummaryReason | null {
   if (event.type === 'raftstore/split-asked') {
     const name =
       event.why === 'size' ? 'coprocessor.region-max-size' : 'coprocessor.region-max-keys';
-    const effect = t('Region {region} split at that size', { region: event.region });
+    const effect = t('Region {region} had reached that size', { region: event.region });
     return reasonOf(settingRoot(query, name, at), effect);
   }
   if (event.type === 'node/panicked')

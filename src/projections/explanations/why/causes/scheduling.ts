@@ -275,7 +275,7 @@ export function whySplitRequested(
           { store: nodeName(node), qps, region },
         )
       : t(
-          'Region {region} had grown to {why, select, size {{size, plural, one {# byte} other {# bytes}}} other {{count, plural, one {# key} other {# keys}}}}, so {store} asked to split it.',
+          'Region {region} had grown to {why, select, size {{size, plural, one {# byte} other {# bytes}}} other {{count, plural, one {# row} other {# rows}}}}, so {store} asked to split it.',
           { region, why, size, count, store: nodeName(node) },
         );
   return [withDecision(query, cause('grown', request, sentence))];

@@ -16,7 +16,8 @@ interface Props {
   readonly boxes: Boxes;
 }
 
-export function Senders({ card: { doing, shorter, locked }, clients, boxes }: Props): ReactNode {
+export function Senders({ card, clients, boxes }: Props): ReactNode {
+  const { doing, shorter, locked, retries } = card;
   const selected = useSelectedNode();
   const box = boxIn(boxes, idOf.senders);
   const last = boxIn(boxes, clients.at(-1)?.node ?? '');
@@ -44,10 +45,12 @@ export function Senders({ card: { doing, shorter, locked }, clients, boxes }: Pr
       <p style={{ marginInlineStart: start }} data-inline={isInline || undefined}>
         <span>{fitting([doing, ...shorter, ''], 15, captionRoom)}</span>
         {hasLocks && (
-          <span className="senders-locks" data-tone={locked > 0 ? 'lock' : 'plain'}>
-            {t('{locked, plural, =0 {no locks} one {# key locked} other {# keys locked}}', {
-              locked,
-            })}
+          <span className="senders-locks" data-tone={(retries ?? locked) > 0 ? 'lock' : 'plain'}>
+            {retries === null
+              ? t('{locked, plural, =0 {no locks} one {# key locked} other {# keys locked}}', {
+                  locked,
+                })
+              : t('{retries, plural, one {# retry/s} other {# retries/s}}', { retries })}
           </span>
         )}
       </p>

@@ -112,6 +112,6 @@ test('Traffic first says that the user’s own cluster is waiting', async () => 
   const page = await openView('regions');
   await page.click('Traffic', { within: page.css('.requests-card') });
   expect(page.texts('.job-headline')).toEqual(['Your own cluster is waiting.']);
-  await page.run('wait 6s');
+  await page.run('wait 21s');
   expect(page.texts('.job-headline')).toEqual(['The cluster keeps up.']);
 });
