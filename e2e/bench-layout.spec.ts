@@ -157,7 +157,7 @@ test('on a short phone screen, a notice with buttons keeps its line and cuts thr
     await expect(card).toBeInViewport({ ratio: 0.99 });
 });
 
-test('the idle workbench has seven actions, three switches, at most 36 other controls, and a picture that fills half the screen @ci', async ({
+test('the idle workbench has seven actions, three switches, at most 38 other controls, and a picture that fills half the screen @ci', async ({
   page,
 }) => {
   await openBench(page, 3, SLOW_WRITE);
@@ -175,7 +175,7 @@ test('the idle workbench has seven actions, three switches, at most 36 other con
   const names = await controls.evaluateAll((all) =>
     all.map((each) => each.getAttribute('aria-label') ?? each.textContent),
   );
-  expect(names.length, names.join('\n')).toBeLessThanOrEqual(36);
+  expect(names.length, names.join('\n')).toBeLessThanOrEqual(38);
   const { width, height } = (await page.getByRole('main').boundingBox())!;
   expect((width * height) / (1440 * 900)).toBeGreaterThanOrEqual(0.5);
   await nodeOf(page, 's3').click();

@@ -173,7 +173,7 @@ describe('PD commands', () => {
     ['join s2', /S2 .*join s4/],
     ['join pd2', /is not a store or a client/],
     ['join s4 zone', /is not a label/],
-    ['load bank', /no load bank/],
+    ['load bank', /run: requests transfers/],
     ['load uniform 900/s', /1\/s to 200\/s/],
     ['split r9', /There is no Region r9/],
     ['kill pd1', 'command'],
