@@ -123,7 +123,9 @@ test('a smaller size splits Regions, and the headline then returns to Requests',
     'A Region now splits at 6 rows.',
     'Regions split at the new limit.',
   ]);
-  expect(headlineWhy(cluster)).toMatch(/^You set the Region size to 6 rows, and Region \d+ split/);
+  expect(headlineWhy(cluster)).toMatch(
+    /^You set the Region size to 6 rows, and Region \d+ had reached that size/,
+  );
   expect((await hearFor(cluster, 4)).at(-1)?.kind).not.toBe('tuned');
   expect(cluster.problems).toEqual([]);
 });
