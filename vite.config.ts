@@ -6,7 +6,7 @@ import { untaggedTestFiles } from './src/scripts/ci-tag.mjs';
 import { ownFilesOnly } from './src/scripts/content-policy.mjs';
 import { embedFiles } from './src/scripts/embed-files.mjs';
 import { firstScreen } from './src/scripts/first-screen.mjs';
-import { OPTIMIZE_LATE, root } from './src/scripts/project.mjs';
+import { root } from './src/scripts/project.mjs';
 import { buildConstants, contentPlugins } from './src/scripts/page-content.mjs';
 import { pageFiles } from './src/scripts/page-files.mjs';
 import { pageParts } from './src/scripts/page-parts.mjs';
@@ -14,8 +14,8 @@ import { singleFile } from './src/scripts/single-file.mjs';
 import { fingerprint } from './src/scripts/sources.mjs';
 
 /**
- * The files that Node loads natively (src/scripts/strip-types.mjs). This excludes any that must run for each test file,
- * or that import `browser` or Vitest.
+ * The files that Node loads natively, because Vitest turns every use of an import into a getter call, which slows the
+ * engine by a fifth. This excludes any that must run for each test file, or that import `browser` or Vitest.
  */
 const PURE_FLOORS =
   /\/src\/(?:base|tikv|sim|language|projections|lab|scenes|storm|exercises|experiments|grading|lessons|testing)\/(?!dom\/|limits\/|release\/|harness\/(?:fresh-|fakes\/(?:test-running-cluster|fake-tabs))).*(?<!\.test)\.ts$/;
@@ -84,11 +84,9 @@ export default defineConfig(({ isSsrBuild }) => ({
     maxWorkers: '100%',
     exclude: [...configDefaults.exclude, ...(OTHER_TIER[process.env['LOOM_TIER'] ?? '']?.() ?? [])],
     execArgv: [
-      '--import',
-      new URL('src/scripts/strip-types.mjs', import.meta.url).href,
       '--min-semi-space-size=32',
-      // Delay V8's optimizer only for quick tests. Slow tests run long enough to benefit from early optimization.
-      ...(process.env['LOOM_TIER'] === 'quick' ? OPTIMIZE_LATE : []),
+      // Tests bring their own `localStorage`, and Node warns about each use of its own.
+      '--no-experimental-webstorage',
     ],
     server: { deps: { external: [PURE_FLOORS] } },
     setupFiles: [join(root, 'src/testing/harness/property-seed.ts')],
@@ -109,7 +107,6 @@ export default defineConfig(({ isSsrBuild }) => ({
         test: {
           name: 'dom',
           include: [DOM_TESTS],
-          execArgv: OPTIMIZE_LATE,
           isolate: false,
           globalSetup: [join(root, 'src/testing/dom/bundle-page.ts')],
         },

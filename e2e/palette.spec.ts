@@ -1,7 +1,7 @@
 // Tests the command palette, which combines actions, console commands and search: completion, history, output and error
 // positions.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { chooseMode, clickSteps } from './support/steps.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { mutated } from '../src/testing/fixtures/mutated.ts';
@@ -288,7 +288,7 @@ test('malformed commands and links show an error without breaking the page', asy
   await type(page, 'health');
   await button(page, 'Show all').click();
   const lines = SAME_LINES.map(({ line }) => line.replace('MESSAGE', 's1#42'));
-  const samples = fc.sample(mutated(lines), { numRuns: 20, seed: 5 });
+  const samples = await fc.sample(mutated(lines), { numRuns: 20, seed: 5 });
   // Use only samples that contain a number, because the palette treats plain words as a search rather than a command.
   for (const line of samples.filter((each) => /\S\s.*\d/.test(each))) {
     await enter(page, line.replaceAll(/\p{Cc}|\p{Cs}/gu, ' ').trim());
@@ -297,7 +297,7 @@ test('malformed commands and links show an error without breaking the page', asy
   const made = await page.evaluate(() => window.lab.run('share'));
   if (!made.ok || made.kind !== 'link') throw new Error('a link');
   const before = await page.evaluate(() => window.lab.hash());
-  for (const link of fc.sample(mutated([made.fragment]), { numRuns: 10, seed: 5 })) {
+  for (const link of await fc.sample(mutated([made.fragment]), { numRuns: 10, seed: 5 })) {
     await page.evaluate((to) => (location.hash = to), link);
     await expect(page.locator('[data-node]').first()).toBeVisible();
   }

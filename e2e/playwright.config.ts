@@ -1,10 +1,9 @@
 // The Playwright configuration for the end-to-end tests.
 import { cpus } from 'node:os';
+import { join } from 'node:path';
 import { defineConfig } from 'playwright/test';
 import { findChromium } from '../src/package/find-chromium.mjs';
-// Replaces Playwright's TypeScript compiler, which needs 20 seconds to compile the engine in a fresh clone. This one
-// needs two.
-import '../src/scripts/strip-types.mjs';
+import { root } from '../src/scripts/project.mjs';
 
 const port = Number(process.env['LOOM_E2E_PORT'] ?? 4183);
 /** Every other page test is in the slow tier. */
@@ -26,6 +25,8 @@ const V8_FLAGS = [
 
 export default defineConfig({
   testDir: '.',
+  // Node loads the sources itself, because Playwright's compiler needs 20 seconds for the engine in a fresh clone.
+  build: { external: [join(root, 'src', '**')] },
   ...(tier === 'quick' && { testMatch: QUICK }),
   ...(tier === 'slow' && { testIgnore: QUICK }),
   ...(tier === 'ci' && { grep: /@ci\b/ }),

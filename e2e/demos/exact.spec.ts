@@ -102,7 +102,9 @@ test('a film pauses on each headline, and a caption hides the headline', async (
   const shown = new Set<string>();
   const take = new Take();
   take.frame = async (stage) => void shown.add(await stage.headline());
-  take.hold = async (stage, ms) => void (ms >= 1500 && held.push(await stage.headline()));
+  take.hold = async (stage, ms) => {
+    if (ms >= 1500) held.push(await stage.headline());
+  };
   const demo = new Demo(page, baseURL!, 1, { take });
   await demo.open('?seed=4', { exact });
   await demo.run('put bob 8');

@@ -1,5 +1,5 @@
 // Tests the basic utilities: byte strings, random numbers, digests, collections and plain-data helpers.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytesOf, bytesOfHex, hexOf, isBytes, textOf, u64Bytes } from './bytes.ts';
 import { below, between, chance, newRng } from './rng.ts';
@@ -10,8 +10,8 @@ import { clonePlain, deepFreeze, equalPlain } from './plain.ts';
 import { SortedMap } from './sorted-map.ts';
 import { countWhile } from './sorted.ts';
 
-test('text round-trips through UTF-8 bytes', () => {
-  fc.assert(
+test('text round-trips through UTF-8 bytes', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), (text) => {
       expect(isBytes(bytesOf(text))).toBe(true);
       expect(textOf(bytesOf(text))).toBe(text);
@@ -30,9 +30,9 @@ test('bytes round-trip through hex, and invalid hex is rejected', () => {
   expect(bytesOfHex('zz')).toBeNull();
 });
 
-test('the eight-byte encoding of numbers preserves their order', () => {
+test('the eight-byte encoding of numbers preserves their order', async () => {
   const number = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
-  fc.assert(
+  await fc.assert(
     fc.property(number, number, (a, b) => {
       expect(u64Bytes(a) < u64Bytes(b)).toBe(a < b);
       expect(u64Bytes(a)).toHaveLength(8);
@@ -104,8 +104,8 @@ test.each(DIGESTS)('%o rejects anything but plain data, and reports its path', (
   expect(() => digestOf({ a: undefined })).toThrow('a: undefined is not plain data');
 });
 
-test('a heap pops its items in order, regardless of insertion order', () => {
-  fc.assert(
+test('a heap pops its items in order, regardless of insertion order', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.integer()), (numbers) => {
       const items = numbers.map((n) => ({ at: Math.floor(n / 4), n }));
       const heap = new Heap((a, b) => a.n - b.n, items);
@@ -152,8 +152,8 @@ test('clones share nothing, frozen values cannot change, and equality ignores ke
   expect(equalPlain({ a: 1 }, { a: 1, b: null })).toBe(false);
 });
 
-test('binary search finds the right position in a sorted list', () => {
-  fc.assert(
+test('binary search finds the right position in a sorted list', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.integer({ min: 0, max: 20 })),
       fc.integer({ min: -1, max: 21 }),

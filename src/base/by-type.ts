@@ -4,7 +4,7 @@ type Typed = { readonly type: string };
 
 export type ByType<Union extends Typed, Result, Rest extends readonly unknown[] = []> = {
   readonly [Type in Union['type']]: (
-    value: Extract<Union, { readonly type: Type }>,
+    value: Union & { readonly type: Type },
     ...rest: Rest
   ) => Result;
 };

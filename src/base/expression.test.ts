@@ -1,5 +1,5 @@
 // Tests the expression language: evaluation, error positions, resource limits and spelling suggestions.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { closestWord } from './closest-word.ts';
 import { evaluate } from './expression-interpreter.ts';
@@ -156,13 +156,13 @@ describe('errors have a position and a type', () => {
     expect(problemOf(`${'!'.repeat(500)}1`).type).toBe('too-deep');
   });
 
-  test('arbitrary input never throws', () => {
+  test('arbitrary input never throws', async () => {
     const piece = fc.constantFrom(
       ...'now people person( ) [ ] . , => && || ?? ? : ! - + * / % == = 1 2.5 "a" \' e name filter( ( \\ $'.split(
         ' ',
       ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 14 }), (pieces) => {
         const parsed = parseExpression(pieces.join(' '), vocabulary);
         if (!parsed.ok) return parsed.problem.from <= parsed.problem.to;

@@ -32,15 +32,6 @@ export function clonePlain<T>(value: T): T {
   return copy as T;
 }
 
-/**
- * `{ ...base, ...fields }` for hot paths. In Node 20, a literal that begins with a spread and then adds a field gets a new
- * hidden class every time, which slows down all code that reads it.
- */
-export const withFields = <Base extends object, Fields extends object>(
-  base: Base,
-  fields: Fields,
-): Base & Fields => Object.assign({}, base, fields);
-
 /** Freezes a value recursively. A test host freezes all node output this way, to catch later mutation. */
 export function deepFreeze<T>(value: T): T {
   if (value === null || typeof value !== 'object' || Object.isFrozen(value)) return value;

@@ -1,5 +1,5 @@
 // Tests converting byte strings to printable text and back, and truncating the result.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytesOf } from './bytes.ts';
 import { bytesOfPrintable, clipped, printable } from './printable.ts';
@@ -8,9 +8,9 @@ test('printable text is unchanged, and invisible characters are escaped', () => 
   expect(printable(`${bytesOf('é\\n\u202e')}\0\xff`)).toBe(String.raw`é\n\xe2\x80\xae\x00\xff`);
 });
 
-test('any bytes round-trip', () => {
+test('any bytes round-trip', async () => {
   const unit = fc.constantFrom('\\', 'x', '41', '\0', '\xc2', '\x9b', '\xf9\x80\x80\x80');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit }), (key) => bytesOfPrintable(printable(key)) === key),
     { seed: 1 },
   );

@@ -1,6 +1,6 @@
 // Tests that LMS grade exports get the right grades in the right column, whatever the order of their columns.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import { LIBRARY } from '../lessons/library.ts';
 import { assignmentWith } from '../testing/fixtures/class.ts';
@@ -215,14 +215,14 @@ const CASES = TABLES.trim()
   .map((text) => text.split('\n'))
   .map((lines) => [lines.slice(0, -1).join('\n'), lines.at(-1)] as const);
 
-test.each(CASES)('%j gives the result %j in any column order', (text, outcome) => {
+test.each(CASES)('%j gives the result %j in any column order', async (text, outcome) => {
   const rows = cellsOf(`sep=,\n${text}`);
   const width = Math.max(...rows.map(({ length }) => length));
   const columns = Array.from({ length: width }, (_, at) => at);
   const property = fc.property(fc.shuffledSubarray(columns, { minLength: width }), (order) => {
     expect(outcomeOf(rows.map((cells) => order.map((at) => cells[at] ?? '')))).toBe(outcome);
   });
-  fc.assert(property, { numRuns: 15, examples: [[columns], [columns.toReversed()]] });
+  await fc.assert(property, { numRuns: 15, examples: [[columns], [columns.toReversed()]] });
 });
 
 function notesFor(text: string) {
@@ -242,7 +242,7 @@ test('a column for comments is not suggested for the grades', () => {
   expect(notesFor('Name,Email,Comments\nBo Kim,b@x.org,')).not.toContain('Comments');
 });
 
-test('shuffling any mix of columns does not change the result', () => {
+test('shuffling any mix of columns does not change the result', async () => {
   const pool = [
     'Name,Bo Kim,Cy Wu,Cy Wu|Full name,Cy Wu,Bo Kim,Al Fox|Name (legal),Al Fox,Cy Wu,Bo Kim',
     'First name,Bo,Cy,Cy|Last name,Kim,Wu,Wu|Guest,Yes,No,No|Host name,Cy Wu,Cy Wu,Cy Wu',
@@ -261,5 +261,5 @@ test('shuffling any mix of columns does not change the result', () => {
   const property = fc.property(pairs, ([one, other]) => {
     expect(outcome(other)).toBe(outcome(one));
   });
-  fc.assert(property, { numRuns: 150 });
+  await fc.assert(property, { numRuns: 150 });
 });

@@ -1,6 +1,6 @@
 // Tests that parsing a roster either yields every student's full name, or warns that it had to guess.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { writeTable } from './files/table.ts';
 import { readRoster, Roster, rosterTable } from './roster.ts';
@@ -92,7 +92,7 @@ test('signatures and stored decisions that have a part of the name still find th
   expect(roster.names.closest('Lee, Ann')).toEqual(['Ann Marie Lee']);
 });
 
-test('no combination of headings and column order silently drops part of a name', () => {
+test('no combination of headings and column order silently drops part of a name', async () => {
   const oneOf = (list: string) => fc.constantFrom(...list.split('|'));
   const part = oneOf('Li|Liu|John|Johnson|Wei|de la Cruz|O’Neil|Zoë|Mary Jo|Date|Nimi|王|芳|Иван');
   const rosters = fc.record({
@@ -122,6 +122,6 @@ test('no combination of headings and column order silently drops part of a name'
     certain++;
     expect(namesIn(text).map(letters)).toEqual(whole);
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
   expect(certain).toBeGreaterThan(100);
 });

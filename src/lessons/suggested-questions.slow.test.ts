@@ -1,6 +1,6 @@
 // Adds the editor's suggested questions to lessons, and runs the result through `loom check` and the grader.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { assert, expect, test } from 'vitest';
 import { bytesOf } from '../base/bytes.ts';
 import { questionsOf, wordedQuestions } from '../grading/work-grader.ts';
@@ -153,7 +153,7 @@ test('a lesson that fails or times out gets questions for its earlier steps', as
 test('unusual keys and values are treated as plain text', async () => {
   const pieces = ["'", '"', '\\', '\n', '{{$a}}', '[a](pd)', ': ', ' #', ',', '007', 'null', '键'];
   const odd = fc.string({ unit: fc.constantFrom(...pieces), minLength: 1, maxLength: 2 });
-  const staysText = fc.asyncProperty(odd, odd, async (key, value) => {
+  const staysText = fc.property(odd, odd, async (key, value) => {
     const [first, second] = ['1', '2'].map((end) => {
       const request = { type: 'put', key: bytesOf(key), value: bytesOf(value + end) } as const;
       return { do: [printCommand({ type: 'request', client: 'c1', request })], until: 'quiet()' };

@@ -247,7 +247,10 @@ export class Demo {
 
   /** Runs `setup` at full speed, and hides it from viewers. */
   async unseen(setup: () => Promise<unknown>): Promise<void> {
-    if (this.#isOffCamera) return void (await setup());
+    if (this.#isOffCamera) {
+      await setup();
+      return;
+    }
     await this.#take.skip(async () => {
       await this.#opened?.hide(true);
       this.#isOffCamera = true;

@@ -85,7 +85,7 @@ describe.each([
   test('invalid conditions and commands are explained', async () => {
     const { lab } = await open(1);
     const words: unknown = expect.stringContaining('must be a string');
-    for (const wrong of [() => true, undefined, 5, ['true']] as never[]) {
+    for (const wrong of [() => true, undefined, 5, ['true']] as unknown as string[]) {
       expect(await lab.until(wrong)).toMatchObject({ kind: 'bad-expression', why: words });
       expect(await lab.run(wrong)).toMatchObject({ kind: 'bad-line', reason: words });
       const other =

@@ -1,7 +1,7 @@
 // Tests how keys and values with control bytes appear in all text that describes a cluster.
 
 // @ci
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { listRecord, newEventList } from './explanations/events/event-list.ts';
 import { foldRecord } from './fold/fold.ts';
@@ -55,7 +55,7 @@ test('a printed command contains no control characters and can be parsed again',
     'x41',
     "'",
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, minLength: 1 }), (key) => {
       const command = { type: 'request', client: 'c1', request: { type: 'get', key } } as const;
       const line = printCommand(command);

@@ -1,6 +1,6 @@
 // Tests the YAML that Loom writes for a lesson: its layout, and that unusual text survives a round trip.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { assert, expect, test } from 'vitest';
 import { bytesOf } from '../base/bytes.ts';
 import { printCommand } from '../lab/commands/print-command.ts';
@@ -69,7 +69,7 @@ const oddText = fc
   .string({ unit: fc.constantFrom(...PIECES), minLength: 1, maxLength: 6 })
   .filter((text) => text.trim() !== '' && !/\{\{|\}\}/.test(text));
 
-test('odd texts, keys and values are read back as they were', () => {
+test('odd texts, keys and values are read back as they were', async () => {
   const survives = fc.property(oddText, oddText, (one, other) => {
     const request = { type: 'put', key: bytesOf(one), value: bytesOf(other) } as const;
     const put = printCommand({ type: 'request', client: 'c1', request });
@@ -97,5 +97,5 @@ test('odd texts, keys and values are read back as they were', () => {
     assert(read.ok, JSON.stringify(read));
     expect(readSceneText(writeSceneText(read.scene))).toEqual({ ...read, cuts: [] });
   });
-  fc.assert(survives, { seed: 1, numRuns: sampled(60, 2000) });
+  await fc.assert(survives, { seed: 1, numRuns: sampled(60, 2000) });
 });

@@ -76,7 +76,7 @@ export class ScriptChecker {
 
   /** Returns a console line's error, or null. `mayWait` allows lines that advance time, and `mayTry` allows `try`. */
   line(text: string, mayWait = false, mayTry = false): string | null {
-    let expressionError: string | null = null;
+    let expressionError = null as string | null;
     const read = readAhead(text, this.nodes, (expression) => {
       expressionError ??= this.expression(expression);
     });

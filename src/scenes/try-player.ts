@@ -34,7 +34,9 @@ export async function startTry(
   } = await playScene(scene, {
     steps: forkOf(scene, step),
     hosts: disks,
-    onRecord: (_, record) => void (keeps(record) && before.push(record)),
+    onRecord: (_, record) => {
+      if (keeps(record)) before.push(record);
+    },
   });
   for (const each of steps) mustBeDone(each);
   const tried = tryOf(scene, step);

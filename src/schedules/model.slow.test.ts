@@ -2,7 +2,7 @@
 // `LOOM_SCHEDULES=1000 LOOM_SEED=7 npm run unit -- schedules/model`.
 
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MODES } from '../sim/mark.ts';
 import {
@@ -29,7 +29,7 @@ test.each([
   async (name, schedules, share) => {
     const seen: Record<string, number> = {};
     const problems: string[] = [];
-    const sample = fc.sample(schedules, Math.ceil(COUNT * share));
+    const sample = await fc.sample(schedules, { numRuns: Math.ceil(COUNT * share) });
     for (const [place, schedule] of sample.entries())
       for (const [turn, mode] of MODES.entries())
         try {

@@ -1,6 +1,6 @@
 // Tests that a schedule survives a round trip through its link, and that a corrupted link is rejected.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { writeBody } from '../lab/recording/link-body.ts';
 import { MODES } from '../sim/mark.ts';
@@ -9,14 +9,14 @@ import { readScheduleLink, SCHEDULE_MARK, scheduleFragment } from './schedule-li
 
 const PLAN = { text: 'r1(x) w2(x)', mode: 'optimistic', edition: NEWEST_EDITION } as const;
 
-test('a link keeps its text, mode, edition and rule', () => {
+test('a link keeps its text, mode, edition and rule', async () => {
   const plans = fc.record({
     text: fc.string({ unit: fc.oneof(fc.string({ unit: 'binary' }), fc.constant('\ud800')) }),
     mode: fc.constantFrom(...MODES),
     edition: fc.constant(NEWEST_EDITION),
     without: fc.constantFrom(undefined, 'txn/write-conflict'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(plans, (plan) => {
       expect(scheduleFragment(plan)).toMatch(/^#t=[\w.-]+$/);
       expect(readScheduleLink(scheduleFragment(plan))).toEqual({ ok: true, ...plan });

@@ -2,7 +2,7 @@
 // shows the same result. For more cases, run `LOOM_SCHEDULES=200 LOOM_SEED=7 npm run unit -- schedules/squares`.
 
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { thisThread } from '../base/thread-pool.ts';
 import { MODES, type Mode } from '../sim/mark.ts';
@@ -32,10 +32,10 @@ async function expectReplay(ask: RunPictureArgs): Promise<void> {
   expect((await labOfRecording(text)).hash()).toBe(JSON.parse(text).hash);
 }
 
-const randomSubset = <T>(all: readonly T[], count: number, seed: number): T[] => {
+const randomSubset = async <T>(all: readonly T[], count: number, seed: number): Promise<T[]> => {
   const length = Math.min(count, all.length);
   const some = fc.shuffledSubarray([...all], { minLength: length, maxLength: length });
-  return fc.sample(fc.noBias(some), { numRuns: 1, seed })[0]!;
+  return (await fc.sample(fc.noBias(some), { numRuns: 1, seed }))[0]!;
 };
 
 test.each<[Mode, string]>([
@@ -59,13 +59,14 @@ test(
     const problems: string[] = [];
     let done = 0;
     // Sample extra schedules, because those without any crash point are skipped.
-    for (const [seed, schedule] of fc.sample(smallSchedules, COUNT * 4).entries()) {
+    const sample = await fc.sample(smallSchedules, { numRuns: COUNT * 4 });
+    for (const [seed, schedule] of sample.entries()) {
       const plan = planOf(schedule, MODES[done % MODES.length]!);
       const txn = busiestWriter(schedule);
       const crashes = (await findCrashPoints({ plan, txn })).flatMap((point) =>
         victimsOf(schedule).map((victim) => ({ txn, point, victim })),
       );
-      for (const [place, crash] of randomSubset(crashes, SQUARES, seed).entries())
+      for (const [place, crash] of (await randomSubset(crashes, SQUARES, seed)).entries())
         try {
           const { result } = await playCrash(plan, crash);
           const kind = `${plan.mode === 'none' ? 'none' : 'others'}: ${result.left}, ${result.answer}`;
@@ -93,9 +94,10 @@ test(
 test(
   'an order that is opened has its square’s outcome, and its recording replays',
   async () => {
-    for (const [seed, schedule] of fc.sample(smallSchedules, Math.max(5, COUNT / 10)).entries()) {
+    const sample = await fc.sample(smallSchedules, { numRuns: Math.max(5, COUNT / 10) });
+    for (const [seed, schedule] of sample.entries()) {
       const plan = planOf(schedule, MODES[seed % MODES.length]!);
-      const orders = randomSubset(listOrders(schedule).orders, 3, seed);
+      const orders = await randomSubset(listOrders(schedule).orders, 3, seed);
       const squares = new Map<string, OrderResult>();
       await runEveryOrder(plan, orders, {
         threads: thisThread(SCHEDULE_JOBS),

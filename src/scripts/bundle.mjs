@@ -32,7 +32,7 @@ export async function bundleForNode(entries, folder, { isPackage = false } = {})
       outDir: folder,
       emptyOutDir: true,
       sourcemap: !isPackage,
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: {
         input: entries.map((entry) => join(root, entry)),
         // Also leave out the .proto parser. gRPC loads it only for channelz and load reports, which Loom does not serve.

@@ -55,8 +55,6 @@ export const embedFiles = (build) => ({
 
 /** Parses the scenes at build time, so that an embed does not need the parser. */
 async function builtInScenes() {
-  // Register the native TypeScript loader, because Node loads the engine faster than Vite's module runner does.
-  await importSource('scripts/strip-types.mjs');
   /** @type {typeof import('../lessons/read-built-in.ts')} */
   const { readBuiltIn } = await importSource('lessons/read-built-in.ts');
   return readBuiltIn();

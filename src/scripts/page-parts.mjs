@@ -174,7 +174,8 @@ export function pageParts() {
     load: {
       order: 'pre',
       filter: { id: /vite\/preload-helper/ },
-      handler: () => `export { importPart as __vitePreload } from ${JSON.stringify(DOWNLOADS)};`,
+      handler: () =>
+        `export { importPart as __vitePreload, importPartAndCall as __vitePreloadThunk } from ${JSON.stringify(DOWNLOADS)};`,
     },
     // Emit the workers as entries of this build. Otherwise, Vite would bundle each of them separately.
     transform: {

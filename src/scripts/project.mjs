@@ -11,22 +11,13 @@ export const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 /** The folder for files that the scripts can regenerate. */
 export const cache = join(root, 'node_modules', '.cache', 'loom');
 
-/** V8 flags that delay optimization, which costs more than it saves in short runs. Node 22 no longer has this option. */
-export const OPTIMIZE_LATE = process.version.startsWith('v20.')
-  ? ['--interrupt-budget=600000']
-  : [];
-
 /** @param {string} path */
 export const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'));
 
 /** Exits with a clear message if Node is too old for the tools. */
 export function ensureNode() {
-  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  // Accept Node 23 too. Vitest does not support it, but it can build and serve the page.
-  if (major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19)) return;
-  console.error(
-    `Loom needs Node 20.19 or newer, or 22.12 or newer; this is ${process.versions.node}.`,
-  );
+  if (Number.parseInt(process.versions.node) >= 26) return;
+  console.error(`Loom needs Node 26 or newer; this is ${process.versions.node}.`);
   process.exit(1);
 }
 
@@ -95,11 +86,10 @@ export function runTool(name, args, { env = {}, program = name, print } = {}) {
   const folder = join(root, 'node_modules', name);
   const { bin } = readJson(join(folder, 'package.json'));
   const file = typeof bin === 'string' ? bin : bin[program];
-  return run(
-    process.execPath,
-    ['--min-semi-space-size=32', ...OPTIMIZE_LATE, join(folder, file), ...args],
-    { env, print },
-  );
+  return run(process.execPath, ['--min-semi-space-size=32', join(folder, file), ...args], {
+    env,
+    print,
+  });
 }
 
 /**

@@ -1,6 +1,6 @@
 // Tests a node's clock under skew and drift.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { instantOf, newClock, readClock, setClock } from './clock.ts';
 
@@ -10,8 +10,8 @@ const skew = fc.record({
   ppm: fc.integer({ min: -100_000, max: 100_000 }),
 });
 
-test('a clock never runs backwards, however it is set', () => {
-  fc.assert(
+test('a clock never runs backwards, however it is set', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(micros, fc.option(skew))), (moments) => {
       const clock = newClock();
       let last = 0;
@@ -25,8 +25,8 @@ test('a clock never runs backwards, however it is set', () => {
   );
 });
 
-test('a timer is due at the first instant at which the clock reaches its time', () => {
-  fc.assert(
+test('a timer is due at the first instant at which the clock reaches its time', async () => {
+  await fc.assert(
     fc.property(micros, skew, micros, (at, set, ahead) => {
       const clock = newClock();
       setClock(clock, at, set);

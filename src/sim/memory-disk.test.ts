@@ -1,12 +1,12 @@
 // Tests the in-memory disk's Raft log against a plain map.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MemoryDisk } from './memory-disk.ts';
 
-test('the log matches a map after any sequence of puts and range deletes', () => {
+test('the log matches a map after any sequence of puts and range deletes', async () => {
   const change = fc.tuple(fc.constantFrom('put', 'put', 'delete-range'), fc.nat(8), fc.nat(8));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { minLength: 30 }), (changes) => {
       const disk = new MemoryDisk();
       const model = new Map<number, number>();

@@ -2,7 +2,7 @@
 // with a delay.
 
 // @ci
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Scene } from '../scenes/scene-format.ts';
 import { mainText } from '../language/authored.ts';
@@ -85,7 +85,7 @@ const step = fc.record({
   count: fc.integer({ min: 1, max: 6 }),
 });
 
-test('200 interleavings of two tabs with stale reads lose no lesson and no progress', () => {
+test('200 interleavings of two tabs with stale reads lose no lesson and no progress', async () => {
   const property = fc.property(fc.array(step, { minLength: 10, maxLength: 40 }), (steps) => {
     reset({
       'loom.scenes': JSON.stringify({ scenes: [lesson('old'), lesson('x')] }),
@@ -137,7 +137,7 @@ test('200 interleavings of two tabs with stale reads lose no lesson and no progr
       expect(new Map(Object.entries(progress.missed ?? {}))).toEqual(fewest);
     }
   });
-  fc.assert(property, { seed: 29, numRuns: sampled(20, 200), endOnFailure: true });
+  await fc.assert(property, { seed: 29, numRuns: sampled(20, 200), endOnFailure: true });
 });
 
 test('a tab that opens later finds what two tabs wrote just before they closed, and the first release’s theme', async () => {

@@ -10,7 +10,12 @@ test('nodes share a thread only during a heavy load, and a short frame starts no
   const hosts = { log: null, prepare: () => Promise.resolve() };
   const placement = new HostPlacement({
     hosts,
-    log: { writing: null, settle: () => void groups++ },
+    log: {
+      writing: null,
+      settle: () => {
+        groups += 1;
+      },
+    },
     mayGather: true,
     mayPart: true,
     isHeavy: () => isHeavy,

@@ -10,7 +10,9 @@ let node: IdbNode | null = null;
 
 serve<NodeCalls>(self, {
   greet: () => undefined,
-  hold: async (name) => void (await browserLocks().hold(name)),
+  hold: async (name) => {
+    await browserLocks().hold(name);
+  },
   held: () => browserLocks().held(),
   /** Resolves once the node has locked and opened its disk. */
   async start(boot, place, saved) {

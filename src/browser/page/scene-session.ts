@@ -58,7 +58,9 @@ export function newSceneSession(
     runSetup: call.runSetup,
     until: (expression, { within }) => reach(expression, within),
     // Lets time pass by waiting for a condition that never holds.
-    pass: async (micros) => void (await reach('false', micros / 1000)),
+    pass: async (micros) => {
+      await reach('false', micros / 1000);
+    },
     async awaitLine(wait) {
       // Check first, so that a line that need not wait does not start the clock.
       const now = await call.checkLine(wait);

@@ -145,3 +145,8 @@ export async function importPart<Module>(
     endWork?.();
   }
 }
+
+/** @public The build calls this for `import(…).then(callback)`. Here `load` resolves to a function that runs the callback. */
+export const importPartAndCall = async <Result>(
+  ...args: Parameters<typeof importPart<() => Result>>
+): Promise<Result> => (await importPart(...args))();

@@ -1,5 +1,5 @@
 // Tests how wall-clock time between frames becomes virtual time, and how the engine's lag is measured.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   addFrameSteps,
@@ -27,8 +27,8 @@ function total(walls: readonly number[], settings = steady): number {
   return sum;
 }
 
-test('virtual time matches the speed, however the wall-clock time is divided into frames', () => {
-  fc.assert(
+test('virtual time matches the speed, however the wall-clock time is divided into frames', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.double({ min: 0.5, max: LONGEST_FRAME_MS, noNaN: true }), {
         minLength: 1,

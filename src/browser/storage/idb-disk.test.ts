@@ -1,6 +1,6 @@
 // Tests a node's disk in IndexedDB against the in-memory disk, and how it reports corruption.
 import 'fake-indexeddb/auto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deleteDB, openDB } from 'idb';
 import { expect, test, vi } from 'vitest';
 import type { Plain } from '../../base/plain.ts';
@@ -74,28 +74,25 @@ const op: fc.Arbitrary<DiskOp> = fc.constantFrom(...DISK_STORES).chain((store) =
 
 test('after any commits, the database matches the in-memory disk, in the same order', async () => {
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(fc.array(op, { maxLength: 12 }), { maxLength: 8 }),
-      async (commits) => {
-        const name = freshName();
-        const disk = await IdbDisk.open(name);
-        const model = new MemoryDisk();
-        for (const [at, ops] of commits.entries()) {
-          await disk.commit(ops, window(at * 1000));
-          model.commit(ops);
-        }
-        disk.close();
-        const reopened = await IdbDisk.open(name);
-        const image = await reopened.load();
-        expect(image).toEqual(model.load());
-        expect(imageDigest(image)).toBe(imageDigest(model.load()));
-        expect(await reopened.window()).toEqual(
-          commits.length === 0 ? null : { ...window((commits.length - 1) * 1000), era: 0 },
-        );
-        reopened.close();
-        await deleteDatabase(name);
-      },
-    ),
+    fc.property(fc.array(fc.array(op, { maxLength: 12 }), { maxLength: 8 }), async (commits) => {
+      const name = freshName();
+      const disk = await IdbDisk.open(name);
+      const model = new MemoryDisk();
+      for (const [at, ops] of commits.entries()) {
+        await disk.commit(ops, window(at * 1000));
+        model.commit(ops);
+      }
+      disk.close();
+      const reopened = await IdbDisk.open(name);
+      const image = await reopened.load();
+      expect(image).toEqual(model.load());
+      expect(imageDigest(image)).toBe(imageDigest(model.load()));
+      expect(await reopened.window()).toEqual(
+        commits.length === 0 ? null : { ...window((commits.length - 1) * 1000), era: 0 },
+      );
+      reopened.close();
+      await deleteDatabase(name);
+    }),
     { numRuns: 150 },
   );
 });
@@ -103,7 +100,7 @@ test('after any commits, the database matches the in-memory disk, in the same or
 test('the diff between two images turns one into the other, even if applied twice', async () => {
   const ops = fc.array(op, { maxLength: 40, size: 'max' });
   await fc.assert(
-    fc.asyncProperty(ops, ops, ops, async (shared, left, entered) => {
+    fc.property(ops, ops, ops, async (shared, left, entered) => {
       const imageAfter = (own: readonly DiskOp[]): DiskImage => {
         const model = new MemoryDisk();
         model.commit([...shared, ...own]);

@@ -87,8 +87,9 @@ export function serveConductor(port: Port, options: ServiceOptions): void {
     service.calls,
     (call, value) => service.finish(call, value),
     (call, args) =>
-      options.languageArriving?.()?.then(async () => void (await service.prepare(call, args))) ??
-      service.prepare(call, args),
+      options.languageArriving?.()?.then(async () => {
+        await service.prepare(call, args);
+      }) ?? service.prepare(call, args),
   );
   service.greet();
 }
@@ -223,7 +224,9 @@ class ConductorService {
       chooseEdition: (text) => this.#chooseEdition(text),
       chooseDialect: (dialect) => void (cluster.dialect = dialect),
       'playground.rejoin': () =>
-        this.#enqueueSwitch(async () => void (await this.#follower?.join())),
+        this.#enqueueSwitch(async () => {
+          await this.#follower?.join();
+        }),
       'playground.pause': async (on) =>
         (await this.#follower?.order({ type: 'pause', on })) ?? noCluster()['playground.pause'],
       'playground.hold': (on) => this.#follower?.hold(on),
@@ -411,7 +414,10 @@ class ConductorService {
    * Queues work on the histories, during which frames do not advance time. The response does not wait for a new history's
    * disks to be written, but the next call does.
    */
-  #withHistories<T>(work: (histories: ClusterHistories) => Promise<T>, fallback: T): Promise<T> {
+  #withHistories<T>(
+    work: (histories: ClusterHistories) => Promise<T>,
+    fallback: NoInfer<T>,
+  ): Promise<T> {
     const task = this.#serialize(async () => {
       const histories = this.#switcher.histories.loaded;
       this.#activeCalls += 1;
@@ -446,7 +452,10 @@ class ConductorService {
   }
 
   /** Runs a user's request once the cluster is open. Any playback ends, because the user has taken control. */
-  async #withLab<T>(work: (running: ActiveCluster) => Promise<T>, fallback: T): Promise<T> {
+  async #withLab<T>(
+    work: (running: ActiveCluster) => Promise<T>,
+    fallback: NoInfer<T>,
+  ): Promise<T> {
     await this.#lastTask;
     const { running } = this.#cluster;
     if (running === null) return fallback;

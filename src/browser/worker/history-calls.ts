@@ -4,7 +4,10 @@ import type { crashFallbacks, HistoryCalls } from '../protocol/protocol.ts';
 import type { ClusterHistories } from './cluster-histories.ts';
 
 /** Queues `work` behind earlier calls, or returns `fallback` if no cluster is running. */
-type Enqueue = <T>(work: (histories: ClusterHistories) => Promise<T>, fallback: T) => Promise<T>;
+type Enqueue = <T>(
+  work: (histories: ClusterHistories) => Promise<T>,
+  fallback: NoInfer<T>,
+) => Promise<T>;
 
 export const historyCalls = (
   fallbacks: () => ReturnType<typeof crashFallbacks>,

@@ -183,7 +183,9 @@ export class PlaygroundFollower implements Upstream {
           count: (this.#state.rolledOver?.count ?? 0) + 1,
           skipped: next.skipped,
         };
-        await inTurn(async () => void (this.follows && (await this.#begin(next, rolledOver))));
+        await inTurn(async () => {
+          if (this.follows) await this.#begin(next, rolledOver);
+        });
       }
     }
   }

@@ -49,7 +49,9 @@ export async function startRecording(
   const { recording } = opened;
   const { cluster, databases } = target;
   if (from === 'beginning') {
-    const onEnd = async (check: RebaseCheck) => void (await compare(opened, check, target));
+    const onEnd = async (check: RebaseCheck) => {
+      await compare(opened, check, target);
+    };
     await cluster.run(
       (environment) => startAtBeginning(databases, planOf(recording), environment),
       (live) => new Playback(live.conductor, recording, onEnd),

@@ -99,7 +99,6 @@ export class GrpcServer {
     const { services, node, connections } = this.#options;
     const connection = connections.get(grpcCall.getPeer()) ?? { space: null };
     const host = (): string => grpcCall.getHost().replace(/:\d+$/, '');
-    // Keep the spread last. In Node 20, a literal that starts with one gets a new hidden class each time, which is slow.
     return { rpc, node, caller: grpcCall, connection, host, ...services };
   }
 

@@ -11,7 +11,10 @@ export const isLoopback = (host: string): boolean =>
   /^(?:localhost|127(?:\.\d+){3}|::1)$/.test(host);
 
 /** Returns the request's URL, or null if its Host header is not trusted. `host` is the address that the server listens on. */
-export function urlOf({ url = '/', headers }: IncomingMessage, host: string): URL | null {
+export function urlOf(
+  { url = '/', headers }: Pick<IncomingMessage, 'url' | 'headers'>,
+  host: string,
+): URL | null {
   const href = `http://${headers.host ?? ''}${url}`;
   if (headers.host === undefined || !URL.canParse(href)) return null;
   const parsed = new URL(href);

@@ -308,7 +308,8 @@ describe('an archive', () => {
   });
 
   test('is rejected if its directory declares too large a size, or if it is too deeply nested or truncated', async () => {
-    const large = Buffer.from(zip({ 'a.txt': ADDRESS }));
+    // The file is stored uncompressed, because a size that compression cannot reach counts as damage.
+    const large = Buffer.from(zipSync({ 'a.txt': strToU8(ADDRESS) }, { level: 0 }));
     large.writeUInt32LE(2 ** 30, large.indexOf('PK\x01\x02') + 24);
     let deep = zip({ 'a.txt': ADDRESS });
     for (let level = 0; level < 4; level++) deep = zip({ 'in.zip': deep });

@@ -1,6 +1,6 @@
 // Tests that a printed command parses back to the same command, and how durations are printed.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../sim/command.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
@@ -226,8 +226,8 @@ const command: fc.Arbitrary<Command> = fc.oneof(
 );
 
 describe('printing', () => {
-  test('what is printed reads back as the same command', () => {
-    fc.assert(
+  test('what is printed reads back as the same command', async () => {
+    await fc.assert(
       fc.property(command, (given) => {
         expect(commandOf(printCommand(given))).toEqual(given);
       }),

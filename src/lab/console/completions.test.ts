@@ -1,6 +1,6 @@
 // Tests the console's autocompletion.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -119,10 +119,10 @@ describe('in context', () => {
   });
 });
 
-test('applying any completion anywhere in an example gives a valid line or a helpful error', () => {
+test('applying any completion anywhere in an example gives a valid line or a helpful error', async () => {
   const examples = fc.constantFrom(...VERBS.map((verb) => exampleNow(verb, world)));
   const places = fc.tuple(examples, fc.nat(), fc.nat());
-  fc.assert(
+  await fc.assert(
     fc.property(places, ([example, place, pick]) => {
       const cursor = place % (example.length + 1);
       const { from, to, options } = completions(example, cursor, world);

@@ -1,6 +1,6 @@
 // Tests parsing console lines, and the errors for invalid ones.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../sim/command.ts';
 import { readLine } from './console.ts';
@@ -218,7 +218,7 @@ describe('errors give the problem, its position and the valid choices', () => {
     expect(refused.reason).toContain(reason);
   });
 
-  test('no input makes the parser throw', () => {
+  test('no input makes the parser throw', async () => {
     const piece = fc.oneof(
       fc.constantFrom(...VERBS.map((verb) => verb.word)),
       fc.constantFrom(
@@ -248,7 +248,7 @@ describe('errors give the problem, its position and the valid choices', () => {
       ),
       fc.string({ maxLength: 6 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 8 }), (pieces) => {
         const read = readLine(pieces.join(' '), names);
         return read.ok || read.reason.length > 10;

@@ -2,7 +2,7 @@
 // the cluster unchanged. An accepted line must yield a command whose printed form parses to the same command.
 
 // @ci
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';
@@ -31,7 +31,7 @@ test('1,000 mutated lines: a rejected line changes nothing, and its error has a 
   let taken = 0;
   let refused = 0;
   await fc.assert(
-    fc.asyncProperty(mutated(LINES), async (line) => {
+    fc.property(mutated(LINES), async (line) => {
       // Skip waits, because a doubled digit could make time run for a day.
       const read = readLine(line, lab.names());
       if (read.ok && (read.action.type === 'wait' || read.action.type === 'until')) return;
@@ -65,7 +65,7 @@ test('1,000 mutated lines: a rejected line changes nothing, and its error has a 
 test('1,000 mutated lines, completed at every place: nothing throws, and what is offered fits', async () => {
   const lab = await labOf(7);
   await runAll(lab, ["wait until {leader('r1')}", 'put ann 43', 'wait 300ms']);
-  fc.assert(
+  await fc.assert(
     fc.property(mutated(LINES), fc.nat(), (line, place) => {
       const cursor = place % (line.length + 1);
       const { from, to, options } = completions(line, cursor, lab.world);

@@ -1,6 +1,6 @@
 // Tests creating and reading links to a moment in a run, including damaged links.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { mutated } from '../../testing/fixtures/mutated.ts';
 import { resum } from '../../testing/fixtures/resum-link.ts';
@@ -159,7 +159,7 @@ test('1,000 mutated links never throw and never open a different moment', async 
   const link = await linkOf();
   const whole = readLink(link);
   let refused = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(mutated([link]), (text) => {
       const read = readLink(text);
       if (read.ok) {

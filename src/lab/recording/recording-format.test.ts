@@ -1,6 +1,6 @@
 // Tests writing and reading recordings, and the errors for invalid ones.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
@@ -235,7 +235,7 @@ describe('an error gives the location and a fix', () => {
     expect(readRecording(() => 1)).toMatchObject({ ok: false });
   });
 
-  test('reading a corrupted recording never throws, and an accepted one is valid', () => {
+  test('reading a corrupted recording never throws, and an accepted one is valid', async () => {
     const text = writeRecording(real);
     const value = fc.constantFrom(
       'null',
@@ -249,7 +249,7 @@ describe('an error gives the location and a fix', () => {
       'true',
       '{"__proto__":1}',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat({ max: text.length - 1 }),
         fc.nat({ max: 12 }),

@@ -20,7 +20,10 @@ export async function runOpening(
   dialect: Dialect,
 ): Promise<void> {
   const plan = conductor.recording();
-  if (opening === 'empty') return void (await conductor.advance(await openingInstant(plan)));
+  if (opening === 'empty') {
+    await conductor.advance(await openingInstant(plan));
+    return;
+  }
   const record =
     opening === 'samples' ? firstWrites : (await import('./initial-traffic.ts')).firstTraffic;
   await replayOn(conductor, await record(plan, dialect), {});

@@ -4,7 +4,7 @@
 import type { EventOfType } from '../../sim/record.ts';
 import { splitCause } from '../state/cluster.ts';
 import type { Mark } from '../../sim/mark.ts';
-import { equalPlain, withFields } from '../../base/plain.ts';
+import { equalPlain } from '../../base/plain.ts';
 import type { Command } from '../../sim/command.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
@@ -45,9 +45,7 @@ export function putActivity(
   const activity: Writable<World['history']> = own(world, world, 'history');
   if (earlier !== undefined) activity.splice(activity.lastIndexOf(earlier), 1);
   const count = (earlier?.count ?? 0) + 1;
-  activity.push(
-    withFields(facts, { at, record: world.records - 1, action: world.deeds.actions, count }),
-  );
+  activity.push({ ...facts, at, record: world.records - 1, action: world.deeds.actions, count });
   if (activity.length > ACTIVITY_KEPT) activity.shift();
 }
 

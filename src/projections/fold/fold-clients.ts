@@ -1,7 +1,6 @@
 // Folds client events into the `World`: each client's Region cache, operations and RPC calls. `own` returns a writable
 // copy of a part of the `World`.
 
-import { withFields } from '../../base/plain.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { EventOfType } from '../../sim/record.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
@@ -134,7 +133,7 @@ function updateAttempt(
   changes: Partial<CallAttempt>,
 ): void {
   const { tries = [] } = operation;
-  operation.tries = tries.map((each) => (each.call === call ? withFields(each, changes) : each));
+  operation.tries = tries.map((each) => (each.call === call ? { ...each, ...changes } : each));
 }
 
 /** Updates the record of one call, in whichever of the client's open operations made that call. */

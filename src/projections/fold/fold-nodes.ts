@@ -1,6 +1,5 @@
 // Applies node and disk events, such as boots, crashes, pauses and writes, to the `World`.
 
-import { withFields } from '../../base/plain.ts';
 import type { EventOfType } from '../../sim/record.ts';
 import { nodesOfCluster, firstGeography } from '../../sim/simulation.ts';
 import { nodeRank, parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
@@ -213,6 +212,6 @@ export function foldDisk(world: World, at: Micros, id: NodeId, event: DiskEvent)
 function settleHardState(replica: Writable<Replica> | undefined, write: number): void {
   const done = replica?.hardStates.findLast((each) => each.write <= write);
   if (replica === undefined || done === undefined) return;
-  replica.disk = withFields(replica.disk, { term: done.term, vote: done.vote });
+  replica.disk = { ...replica.disk, term: done.term, vote: done.vote };
   replica.hardStates = replica.hardStates.filter((each) => each.write > write);
 }

@@ -1,6 +1,6 @@
 // Tests the schedule parser. Every supported notation gives the same schedule, and any other text gets a helpful error.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { oddSchedules, smallSchedules } from '../../testing/harness/drivers/schedules.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
@@ -67,21 +67,21 @@ const startOf = ({ start }: Schedule): string[] =>
   start.map((pair) => printSchedule({ start: [pair], steps: [] }));
 
 describe('a random schedule', () => {
-  test('survives printing and reading', () => {
-    fc.assert(
+  test('survives printing and reading', async () => {
+    await fc.assert(
       fc.property(schedules, (schedule) => expectRead(printSchedule(schedule), schedule)),
       { numRuns: 300 * RUN_FACTOR },
     );
   });
 
-  test('is the same in every spelling', () => {
+  test('is the same in every spelling', async () => {
     const style = fc.record({
       spell: fc.constantFrom(...SPELLINGS),
       label: fc.constantFrom('', 'S: ', 'H = ', 'S1:', 'Schedule 2:\n', 'S’ = '),
       between: fc.constantFrom('', ' ', ',', ', ', '; ', ' -> ', '→', ' => ', '\n', '\r\n', '\t'),
       isWide: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(schedules, fc.noBias(style), (schedule, { spell, label, between, isWide }) => {
         const steps = schedule.steps.map((step) => spell(partsOf(step))).join(between);
         // Always separate the initial values, because adjacent numbers would otherwise run together.
@@ -93,7 +93,7 @@ describe('a random schedule', () => {
     );
   });
 
-  test('is the same in every kind of table', () => {
+  test('is the same in every kind of table', async () => {
     const lines: ((cells: string[]) => string)[] = [
       (cells) => cells.join('\t'),
       (cells) => `| ${cells.join(' | ')} |`,
@@ -101,7 +101,7 @@ describe('a random schedule', () => {
       (cells) => cells.map((cell) => cell.padEnd(200)).join(''),
     ];
     const style = fc.tuple(fc.constantFrom(...lines), fc.constantFrom('\n', '\r\n'), fc.boolean());
-    fc.assert(
+    await fc.assert(
       fc.property(schedules, style, (schedule, [lineOf, end, isSideways]) => {
         const txns = txnsOf(schedule);
         fc.pre(txns.length > 1);
@@ -240,20 +240,20 @@ const FRAGMENTS = [
 describe('no text makes the reader throw', () => {
   const fragment = fc.constantFrom(...FRAGMENTS);
 
-  test('random characters and fragments', () => {
+  test('random characters and fragments', async () => {
     const texts = fc.oneof(
       fc.string({ unit: 'binary' }),
       fc.string({ unit: fragment, maxLength: 12 }),
     );
-    fc.assert(fc.property(texts, expectRoundTripOrError), { numRuns: 1000 * RUN_FACTOR });
+    await fc.assert(fc.property(texts, expectRoundTripOrError), { numRuns: 1000 * RUN_FACTOR });
   });
 
-  test('damaged schedules', () => {
+  test('damaged schedules', async () => {
     const edits = fc.array(fc.tuple(fc.nat(), fc.nat(3), fc.oneof(fc.constant(''), fragment)), {
       minLength: 1,
       maxLength: 3,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(schedules, edits, (schedule, all) => {
         let text = printSchedule(schedule);
         for (const [place, cut, added] of all) {

@@ -1,6 +1,6 @@
 // Tests what is computed from a schedule without running it: its edits, orders, conflicts and values.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scheduleOf, smallSchedules } from '../../testing/harness/drivers/schedules.ts';
 import { permutations } from '../../testing/harness/oracles/schedule-model.ts';
@@ -12,8 +12,8 @@ import { isChange, programsOf, txnsOf, type ScheduleStep } from './schedule.ts';
 import { computeValue, defaultWriteValues } from './step-values.ts';
 
 describe('edits', () => {
-  test('a move changes only the order, and passes every other step on its way', () => {
-    fc.assert(
+  test('a move changes only the order, and passes every other step on its way', async () => {
+    await fc.assert(
       fc.property(smallSchedules, fc.nat(), fc.nat(), (schedule, a, b) => {
         const { steps } = schedule;
         const from = a % steps.length;
@@ -94,8 +94,8 @@ describe('orders', () => {
       );
   });
 
-  test('a schedule can be rebuilt from its serial form and its interleaving', () => {
-    fc.assert(
+  test('a schedule can be rebuilt from its serial form and its interleaving', async () => {
+    await fc.assert(
       fc.property(smallSchedules, (schedule) => {
         expect(inOrder(serialForm(schedule), interleavingOf(schedule))).toEqual(schedule);
       }),
@@ -111,8 +111,8 @@ describe('conflicts', () => {
   const clash = (a: ScheduleStep, b: ScheduleStep): boolean =>
     a.txn !== b.txn && ((isChange(a) && covers(b, a.key)) || (isChange(b) && covers(a, b.key)));
 
-  test('a schedule is serializable exactly if a serial order keeps all its conflicts in order', () => {
-    fc.assert(
+  test('a schedule is serializable exactly if a serial order keeps all its conflicts in order', async () => {
+    await fc.assert(
       fc.property(smallSchedules, (schedule) => {
         const steps = programsOf(schedule)
           .filter((program) => program.at(-1)?.does === 'commit')

@@ -1,6 +1,6 @@
 // Tests the linearizability checker on handwritten histories, and against a brute-force search on random ones.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isInRange } from '../../base/bytes.ts';
 import type { OperationEntry } from './operation-history.ts';
@@ -280,9 +280,9 @@ describe('against trying all orders', () => {
   test.each([
     ['most have an answer', entry('ok', 'ok', 'ok', 'unknown', 'fail')],
     ['most answers are lost', entry('ok', 'unknown')],
-  ])('the same verdict on every small operation history in which %s', (_name, drawnEntry) => {
+  ])('the same verdict on every small operation history in which %s', async (_name, drawnEntry) => {
     const verdicts = { linearizable: 0, violated: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(drawnEntry, { maxLength: 6 }), (drawn) => {
         const entries = drawn.map((spec, i) => entryFromSpec(spec as OperationSpec, i + 1));
         const found = checkLinearizable(entries).verdict;
@@ -295,11 +295,11 @@ describe('against trying all orders', () => {
     expect(Math.min(verdicts.linearizable, verdicts.violated)).toBeGreaterThan(500);
   });
 
-  test('a range delete counts as a delete of each key in its range, and of no other', () => {
+  test('a range delete counts as a delete of each key in its range, and of no other', async () => {
     const drawn = entry('ok', 'ok', 'ok', 'ok', 'unknown', 'fail');
     const bound = fc.constantFrom('', '', 'j', 'k', 'l');
     const ranges = fc.array(fc.tuple(drawn, bound, bound), { maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(drawn, { maxLength: 3 }), ranges, (others, deletes) => {
         const ranged = others.map((spec, i) => entryFromSpec(spec as OperationSpec, i));
         const single = [...ranged];

@@ -173,7 +173,6 @@ function entriesOf(
 ): OperationEntry[] {
   const { op, client, call, calledAt } = timed;
   const { returnedAt, status } = end;
-  // List the fields explicitly: in Node 20, each object that starts with a spread gets a new, slow hidden class.
   const entry = <const Fields>(fields: Fields): OpTiming & Fields => ({
     op,
     client,

@@ -46,8 +46,6 @@ async function forkAt({ session }: FakePage, at: Micros): Promise<void> {
 }
 
 export async function measureHistories(rounds: number): Promise<Measurement[]> {
-  // Stub `navigator`, which Node 20 lacks, because the simulation checks it for the Web Locks API.
-  if (!('navigator' in globalThis)) Object.assign(globalThis, { navigator: {} });
   const empty = heapMiB();
   const page = await fakePage({ memory: 'A benchmark.', first: CLUSTER });
   for (const line of BUSY) await page.call.run(line);

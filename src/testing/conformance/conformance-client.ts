@@ -93,10 +93,9 @@ export class TxnCluster {
     for (const { node, event } of cluster.emitted) this.#onEvent(node, event);
     cluster.lose = (from, to, message) => this.#disturbs('lose', from, to, message);
     cluster.holdBack = (from, to, message) => this.#disturbs('hold', from, to, message);
-    cluster.watch = (_from, to, message) => {
+    cluster.watch = (_from, _to, message) => {
       if (message.type === 'txn-response' && message.id >= 900_000_000_000)
         this.#answers.set(message.id, message.result);
-      void to;
     };
     await this.#waitForLeaders(cluster);
     for (const key of splitAt) await this.#split(cluster, key);

@@ -1,6 +1,6 @@
 // Fixes the seed of property tests, so that a new failure always comes from a code change. Set LOOM_SEED to try other
 // cases.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 fc.configureGlobal({ seed: Number(process.env['LOOM_SEED'] ?? 1) });

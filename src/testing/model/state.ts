@@ -129,7 +129,7 @@ export function runRequest(
   });
   let { engine } = state;
   if (result.batch.length > 0 || result.pessimisticLocks.length > 0) {
-    engine = engine.snapshot() as KvEngine;
+    engine = engine.snapshot();
     for (const { key, lock } of result.pessimisticLocks) {
       engine.write([{ type: 'put', cf: 'lock', key: encodeKey(key), value: encodeLock(lock) }]);
     }

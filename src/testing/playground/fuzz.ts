@@ -141,8 +141,9 @@ export async function fuzz(seed: number, requests: number): Promise<FuzzResult> 
   const ofStores = targetsOf(STORE_SERVICES);
   const ofPd = targetsOf(PD_SERVICES);
   const problems: string[] = [];
-  const note = (error: Error): void =>
-    void (/bug in Loom/.test(error.message) && problems.push(error.message));
+  const note = (error: Error): void => {
+    if (/bug in Loom/.test(error.message)) problems.push(error.message);
+  };
   const { pd } = playground.status();
   const send = async (route: StoreRoute): Promise<unknown> => {
     const isForPd = invent.oneIn(6);

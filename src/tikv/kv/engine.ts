@@ -68,7 +68,7 @@ export class KvEngine implements KvSnapshot {
   }
 
   /** Takes a snapshot in O(1). */
-  snapshot(): KvSnapshot {
+  snapshot(): KvEngine {
     return new KvEngine({
       default: this.#maps.default.snapshot(),
       lock: this.#maps.lock.snapshot(),

@@ -1,6 +1,6 @@
 // Tests TiKV's memcomparable encoding, which preserves the order of byte strings.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeBytes, encodeBytes } from './memcomparable.ts';
 
@@ -14,8 +14,8 @@ test('encodes TiKV’s examples', () => {
   expect(encodeBytes('12345678')).toBe(`12345678\xff${'\0'.repeat(8)}\xf7`);
 });
 
-test('the encoding preserves order, round-trips, and is never a prefix of another encoding', () => {
-  fc.assert(
+test('the encoding preserves order, round-trips, and is never a prefix of another encoding', async () => {
+  await fc.assert(
     fc.property(bytes, bytes, (a, b) => {
       const x = encodeBytes(a);
       const y = encodeBytes(b);

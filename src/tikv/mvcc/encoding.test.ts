@@ -1,5 +1,5 @@
 // Tests the encoding of keys and records: round trips, ordering, exact bytes, and corrupt data from disk.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bytesOfHex, hexOf, type Bytes } from '../../base/bytes.ts';
 import { DamagedRecord, encodeU64, encodeVarU64, RecordReader } from './codec.ts';
@@ -86,8 +86,8 @@ describe('keys', () => {
     expect(hexOf(appendTs('', 2 ** 32))).toBe('fffffffeffffffff');
   });
 
-  test('decoding gives back what was encoded', () => {
-    fc.assert(
+  test('decoding gives back what was encoded', async () => {
+    await fc.assert(
       fc.property(bytes(), ts, (key, at) => {
         const encoded = encodeKey(key);
         expect(decodeBytes(encodeBytes(key))).toBe(key);
@@ -100,8 +100,8 @@ describe('keys', () => {
     );
   });
 
-  test('engine keys sort by user key, then from the newest version to the oldest', () => {
-    fc.assert(
+  test('engine keys sort by user key, then from the newest version to the oldest', async () => {
+    await fc.assert(
       fc.property(bytes(20), bytes(20), ts, ts, (key, other, at, otherAt) => {
         const order = key < other ? -1 : key > other ? 1 : at > otherAt ? -1 : at < otherAt ? 1 : 0;
         const a = appendTs(encodeKey(key), at);
@@ -111,8 +111,8 @@ describe('keys', () => {
     );
   });
 
-  test('a key that is not a valid encoding is rejected', () => {
-    fc.assert(
+  test('a key that is not a valid encoding is rejected', async () => {
+    await fc.assert(
       fc.property(bytes(30), (garbage) => {
         const key = decodeBytes(garbage);
         expect(key === null || encodeBytes(key) === garbage).toBe(true);
@@ -130,8 +130,8 @@ describe('numbers', () => {
     expect(hexOf(encodeU64(258))).toBe('0000000000000102');
   });
 
-  test('reading gives back what was written', () => {
-    fc.assert(
+  test('reading gives back what was written', async () => {
+    await fc.assert(
       fc.property(ts, (value) => {
         const at = { family: 'lock' as const, key: 'k' };
         expect(new RecordReader(encodeVarU64(value), at).varU64('n')).toBe(value);
@@ -169,8 +169,8 @@ describe('records', () => {
     expect(hexOf(encodeWrite(overlapped))).toBe(`44055246${'00'.repeat(8)}`);
   });
 
-  test('decoding gives back what was encoded', () => {
-    fc.assert(
+  test('decoding gives back what was encoded', async () => {
+    await fc.assert(
       fc.property(lock, write, (oneLock, oneWrite) => {
         expect(decodeLock(encodeLock(oneLock), 'k')).toEqual(oneLock);
         expect(decodeWrite(encodeWrite(oneWrite), 'k')).toEqual(oneWrite);
@@ -178,7 +178,7 @@ describe('records', () => {
     );
   });
 
-  test('a damaged record is refused with family, key and offset, or is another valid record', () => {
+  test('a damaged record is refused with family, key and offset, or is another valid record', async () => {
     const expectValidOrDamaged = (family: 'lock' | 'write', record: Bytes) => {
       try {
         const decoded =
@@ -194,7 +194,7 @@ describe('records', () => {
         expect(damage.offset).toBeLessThanOrEqual(record.length);
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(lock, write), fc.nat(), fc.nat({ max: 255 }), (one, at, code) => {
         const family = 'primary' in one ? 'lock' : 'write';
         const record = 'primary' in one ? encodeLock(one) : encodeWrite(one);
@@ -206,8 +206,8 @@ describe('records', () => {
         );
       }),
     );
-    fc.assert(fc.property(bytes(60), (garbage) => expectValidOrDamaged('lock', garbage)));
-    fc.assert(fc.property(bytes(60), (garbage) => expectValidOrDamaged('write', garbage)));
+    await fc.assert(fc.property(bytes(60), (garbage) => expectValidOrDamaged('lock', garbage)));
+    await fc.assert(fc.property(bytes(60), (garbage) => expectValidOrDamaged('write', garbage)));
   });
 
   test.each([

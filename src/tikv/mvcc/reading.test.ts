@@ -1,6 +1,6 @@
 // Checks reads against a minimal reference model, a list of commits: point reads and scans in both directions, before and
 // after GC.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { mutation, MustStore, prewriteRequest } from '../../testing/model/must-store.ts';
 import { scanRequest } from '../../testing/model/must-store.ts';
@@ -79,8 +79,8 @@ class StoreWithHistory {
   }
 }
 
-test('a point read matches the list of commits, or reports the lock', () => {
-  fc.assert(
+test('a point read matches the list of commits, or reports the lock', async () => {
+  await fc.assert(
     fc.property(steps, fc.nat({ max: 260 }), (list, ts) => {
       const past = new StoreWithHistory();
       for (const step of list) past.apply(step);
@@ -94,8 +94,8 @@ test('a point read matches the list of commits, or reports the lock', () => {
   );
 });
 
-test('a scan agrees with point reads on every key, forward and in reverse', () => {
-  fc.assert(
+test('a scan agrees with point reads on every key, forward and in reverse', async () => {
+  await fc.assert(
     fc.property(
       steps,
       fc.nat({ max: 260 }),
@@ -119,8 +119,8 @@ test('a scan agrees with point reads on every key, forward and in reverse', () =
   );
 });
 
-test('GC changes no read at or above the safe point, and removes all unreachable data', () => {
-  fc.assert(
+test('GC changes no read at or above the safe point, and removes all unreachable data', async () => {
+  await fc.assert(
     fc.property(steps, fc.nat({ max: 130 }), (list, half) => {
       const past = new StoreWithHistory();
       for (const step of list) past.apply(step);

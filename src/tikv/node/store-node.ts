@@ -139,7 +139,9 @@ export class StoreNode implements Node {
     this.#broken = { rules: options.broken };
     this.#progress = { stage: 'down', bootedAt: 0, call: 0, write: 0, nextCall, timeouts: [] };
     const state = saved as unknown as Saved | undefined;
-    const onNewLeader = () => void (this.#progress.stage === 'running' && this.#pd.begin());
+    const onNewLeader = () => {
+      if (this.#progress.stage === 'running') this.#pd.begin();
+    };
     const pdClientOptions = {
       sink: this.#out,
       settings: options.settings,

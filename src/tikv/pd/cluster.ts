@@ -3,7 +3,7 @@
 // server/cluster/cluster.go)
 
 import type { Rng } from '../../base/rng.ts';
-import { withFields, equalPlain, type Plain } from '../../base/plain.ts';
+import { equalPlain, type Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { putOp, type DiskKey, type DiskOp } from '../disk.ts';
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
@@ -313,7 +313,7 @@ export class RaftCluster {
 
   #configRow(): DiskOp {
     const schedulers = this.coordinator.schedulers.stored();
-    const config: StoredConfig = withFields(this.#config.stored(), { schedulers });
+    const config: StoredConfig = { ...this.#config.stored(), schedulers };
     return putOp('meta', 'config', config);
   }
 

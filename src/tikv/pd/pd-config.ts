@@ -1,7 +1,6 @@
 // The cluster-wide configuration that users set: the number and location of replicas, placement rules and store limits.
 // It is stored on PD's disk. (PD: server/config/{config,persist_options}.go)
 
-import { withFields } from '../../base/plain.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, StoreId } from '../ids.ts';
 import { boundOf } from '../raftstore/key-space.ts';
@@ -112,7 +111,7 @@ export class PdConfig {
   }
 
   stored(): StoredPlacement {
-    return withFields(this.placement, { limits: this.limits.stored() });
+    return { ...this.placement, limits: this.limits.stored() };
   }
 
   save() {

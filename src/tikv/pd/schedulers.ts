@@ -1,7 +1,6 @@
 // Runs PD's schedulers. Each looks for work periodically, and backs off when it finds none. (PD:
 // pkg/schedule/schedulers/scheduler_controller.go)
 
-import { withFields } from '../../base/plain.ts';
 import type { Micros, StoreId } from '../ids.ts';
 import { balanceLeader, balanceRegion, evictLeader, grantLeader } from './balance.ts';
 import type { SchedulerCommand } from './command.ts';
@@ -208,8 +207,12 @@ const newScheduler = ({ name, stores }: StoredScheduler, now: Micros): Scheduler
   nextAt: now + INTERVAL_MIN,
 });
 
-const dueIn = (scheduler: Scheduler, interval: Micros, now: Micros): Scheduler =>
-  withFields(scheduler, { pausedUntil: null, interval, nextAt: now + interval });
+const dueIn = (scheduler: Scheduler, interval: Micros, now: Micros): Scheduler => ({
+  ...scheduler,
+  pausedUntil: null,
+  interval,
+  nextAt: now + interval,
+});
 
 /** Returns the scheduler's current proposal, if any. */
 export function proposalOfScheduler(

@@ -1,6 +1,6 @@
 // Tests PD's timestamp oracle. Timestamps always increase, and stay below the upper bound that is saved on disk.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LOGICAL_MAX, newTsoState, Tso, type TsoState } from './tso.ts';
 
@@ -64,13 +64,13 @@ test.each([0, -1, 1.5, LOGICAL_MAX])('%d timestamps are refused', (count) => {
   expect(started(0, 1).tso.give(count, 0)).toMatchObject({ type: 'refused' });
 });
 
-test('timestamps only grow, over restarts and clocks that jump, and stay below the bound', () => {
+test('timestamps only grow, over restarts and clocks that jump, and stay below the bound', async () => {
   const step = fc.oneof(
     fc.record({ type: fc.constant('give' as const), n: fc.integer({ min: 1, max: 200_000 }) }),
     fc.record({ type: fc.constant('update' as const), n: fc.integer({ min: 0, max: 700 }) }),
     fc.record({ type: fc.constant('restart' as const), n: fc.integer({ min: -3000, max: 3000 }) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       let now = 10_000;
       let disk = 0;

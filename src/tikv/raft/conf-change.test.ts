@@ -1,6 +1,6 @@
 // Tests the encoding of configuration changes, and that any sequence of changes leaves a valid membership.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { hexOf } from '../../base/bytes.ts';
 import { conf } from '../../testing/harness/drivers/raft-network.ts';
@@ -65,8 +65,8 @@ describe('the encoding of a conf change', () => {
     expect(hexOf(encodeConfChange(of))).toBe(hex);
   });
 
-  test('decoding reverses encoding', () => {
-    fc.assert(
+  test('decoding reverses encoding', async () => {
+    await fc.assert(
       fc.property(change, (of) => {
         expect(decodeConfChange(asEntry(of))).toEqual(of);
       }),
@@ -93,8 +93,8 @@ describe('memberships', () => {
    * The membership change code asserts its own invariants (such as no voter being a learner), so this test only has to
    * call it.
    */
-  test('any sequence of changes leaves a valid membership with at least one voter', () => {
-    fc.assert(
+  test('any sequence of changes leaves a valid membership with at least one voter', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
         let members: Membership = membershipOf(conf([1, 2, 3]));
         for (const { how, changes } of steps) {

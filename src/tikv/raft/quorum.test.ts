@@ -1,6 +1,6 @@
 // Tests the quorum arithmetic: the committed index, group commit and vote results, including in joint configurations.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { committedIndex, groupCommittedIndex, voteResult } from './quorum.ts';
 
@@ -19,8 +19,8 @@ function bySorting(ids: readonly number[], acked: ReadonlyMap<number, number>): 
   return sorted[Math.floor(ids.length / 2)] as number;
 }
 
-test('the committed index matches a reference implementation that sorts', () => {
-  fc.assert(
+test('the committed index matches a reference implementation that sorts', async () => {
+  await fc.assert(
     fc.property(voters, voters, indexes, (incoming, outgoing, record) => {
       const acked = asMap(record);
       const expected = Math.min(bySorting(incoming, acked), bySorting(outgoing, acked));
@@ -29,8 +29,8 @@ test('the committed index matches a reference implementation that sorts', () => 
   );
 });
 
-test('group commit never raises the committed index', () => {
-  fc.assert(
+test('group commit never raises the committed index', async () => {
+  await fc.assert(
     fc.property(voters, indexes, indexes, (ids, record, groups) => {
       const acked = asMap(record);
       const held = groupCommittedIndex(ids, [], acked, asMap(groups));
@@ -63,9 +63,9 @@ test.each([
   );
 });
 
-test('a vote is won with a majority of both halves, and lost once either majority is impossible', () => {
+test('a vote is won with a majority of both halves, and lost once either majority is impossible', async () => {
   const votes = fc.dictionary(fc.integer({ min: 1, max: 9 }).map(String), fc.boolean());
-  fc.assert(
+  await fc.assert(
     fc.property(voters, voters, votes, (incoming, outgoing, record) => {
       const cast = new Map(Object.entries(record).map(([id, vote]) => [Number(id), vote]));
       const half = (ids: readonly number[]) => {

@@ -1,6 +1,6 @@
 // Tests how raftstore commands and raw keys are encoded, decoded and displayed.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { contentOf, decodeCommand, encodeCommand } from './command.ts';
 import type { KvOp } from '../kv/engine.ts';
@@ -22,8 +22,8 @@ const op: fc.Arbitrary<KvOp> = fc.oneof(
 );
 const epoch = fc.record({ confVer: fc.nat(), version: fc.nat(2 ** 40) });
 
-test('decoding a command reverses encoding it', () => {
-  fc.assert(
+test('decoding a command reverses encoding it', async () => {
+  await fc.assert(
     fc.property(epoch, fc.array(op, { maxLength: 5 }), (epoch, ops) => {
       expect(decodeCommand(encodeCommand({ epoch, ops }))).toEqual({ epoch, ops });
     }),
@@ -57,8 +57,8 @@ test('an entry is displayed with the user’s own key and value', () => {
   expect(contentOf(entry(''))).toEqual({ type: 'empty' });
 });
 
-test('raw keys keep their order and stay apart from transactional ones', () => {
-  fc.assert(
+test('raw keys keep their order and stay apart from transactional ones', async () => {
+  await fc.assert(
     fc.property(bytes, bytes, (a, b) => {
       expect(decodeRawKey(encodeRawKey(a))).toBe(a);
       expect(encodeRawKey(a) < encodeRawKey(b)).toBe(a < b);

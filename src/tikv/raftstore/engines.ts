@@ -124,7 +124,7 @@ export class Engines {
   /** Loads both engines from a disk, or from a copy that `image()` returned. */
   constructor(sink: Sink<never, never>, disk: DiskImage) {
     this.#sink = sink;
-    const rows = (store: DiskStore) => (disk[store] ?? []) as [DiskKey, never][];
+    const rows = (store: DiskStore) => disk[store] ?? [];
     const data = (store: DiskStore) => SortedMap.of(rows(store) as [Bytes, Bytes][]);
     this.kv = new KvEngine({
       default: data('cf_default'),
@@ -134,13 +134,15 @@ export class Engines {
     for (const [key, value] of rows('meta')) this.#meta.set(key as MetaName, value);
     for (const store of STATES)
       for (const [key, value] of rows(store))
-        this.#rows(key as RegionId)[store] = must(value, `the value of a row in ${store}`);
+        Object.assign(this.#rows(key as RegionId), {
+          [store]: must(value, `the value of a row in ${store}`),
+        });
     for (const [key, value] of rows('raft_log')) {
       const [regionId, index] = key as [number, number];
       const log = this.#rows(regionId).raft_log;
       const previous = log.at(-1);
       assert(previous === undefined || previous.index + 1 === index, 'the log has a hole');
-      log.push(value);
+      log.push(value as unknown as Entry);
     }
     for (const { region_state: state } of this.#regions.values())
       this.addFailedStores(state?.failedStores ?? NONE);

@@ -234,23 +234,10 @@ export class Store {
     sink.timer(name, sink.now + microsOf(settings[INTERVALS[name]]));
   }
 
-  /**
-   * Builds the options for a new peer. The fields are listed one by one, because in Node 20 a spread gives each copy
-   * its own hidden class, which slows down every access.
-   */
   #peerOptions(regionId: RegionId) {
-    const { sink, engines, storeId, incarnation, settings, rng, observer, broken, disk } =
-      this.#options;
+    const { settings, rng, broken } = this.#options;
     return {
-      sink,
-      engines,
-      storeId,
-      incarnation,
-      settings,
-      rng,
-      observer,
-      broken,
-      disk,
+      ...this.#options,
       regionId,
       results: this.#results,
       raft: raftConfigOf(settings, rng, broken.rules),

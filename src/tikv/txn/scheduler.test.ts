@@ -1,6 +1,6 @@
 // Tests the scheduler's latches, lock waits, wake-ups, deadlocks and in-memory locks. Write batches are held until the
 // test applies them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { equalPlain } from '../../base/plain.ts';
 import { getRequest, lockRequest } from '../../testing/model/must-store.ts';
@@ -67,11 +67,11 @@ describe('latches', () => {
     expect(store.engine.entries('lock').length).toBe(2);
   });
 
-  test('whatever keys commands want, all of them get their latches in the end', () => {
+  test('whatever keys commands want, all of them get their latches in the end', async () => {
     const wanted = fc.array(fc.uniqueArray(fc.constantFrom('a', 'b', 'c', 'd', 'e')), {
       maxLength: 12,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(wanted, fc.integer({ min: 1, max: 5 }), (commands, size) => {
         const latches = newLatches(size);
         const held = commands.map((keys) => newLatch(latches, keys));
@@ -249,9 +249,9 @@ describe('deadlock', () => {
     expect(detector.edges).toEqual([]);
   });
 
-  test('a deadlock is detected exactly when a wait would close a cycle', () => {
+  test('a deadlock is detected exactly when a wait would close a cycle', async () => {
     const edge = fc.tuple(fc.integer({ min: 1, max: 5 }), fc.integer({ min: 1, max: 5 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(edge, { maxLength: 15 }), (edges) => {
         const detector = newDeadlockDetector(1000);
         const holds = new Map<number, Set<number>>();
@@ -311,7 +311,7 @@ describe('pessimistic locks in memory', () => {
   });
 });
 
-test('saved and loaded at any step, the store goes on in the same way', () => {
+test('saved and loaded at any step, the store goes on in the same way', async () => {
   const requests = fc.array(
     fc.record({
       kind: fc.constantFrom('put', 'lock', 'unlock', 'commit', 'read', 'apply', 'time'),
@@ -320,7 +320,7 @@ test('saved and loaded at any step, the store goes on in the same way', () => {
     }),
     { maxLength: 40 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(requests, fc.nat({ max: 40 }), (list, saveAt) => {
       const stores = [
         new ScheduledStore({ memoryLocks: 1 }),

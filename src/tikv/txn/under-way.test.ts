@@ -1,6 +1,6 @@
 // Tests reads while batches are in flight. Every result must agree with the final records. That is what max_ts and the
 // lock table are for, and the test fails if either is removed.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { getRequest, mutation, prewriteRequest } from '../../testing/model/must-store.ts';
 import { ScheduledStore } from '../../testing/model/scheduled-store.ts';
@@ -100,8 +100,8 @@ function play(list: readonly Step[], sabotage: (world: World) => void = () => {}
   return world.contradicted();
 }
 
-test('every read agrees with the final records', () => {
-  fc.assert(
+test('every read agrees with the final records', async () => {
+  await fc.assert(
     fc.property(steps, (list) => {
       expect(play(list)).toBe(0);
     }),
@@ -109,22 +109,19 @@ test('every read agrees with the final records', () => {
   );
 });
 
-const contradicts = (sabotage: (world: World) => void): boolean => {
-  const details = fc.check(
-    fc.property(steps, (list) => play(list, sabotage) === 0),
-    { numRuns: 2000, seed: 1 },
-  );
-  return details.failed;
-};
+async function expectContradiction(sabotage: (world: World) => void): Promise<void> {
+  const agrees = fc.property(steps, (list) => play(list, sabotage) === 0);
+  await expect(fc.assert(agrees, { numRuns: 2000, seed: 1 })).rejects.toThrow('Counterexample');
+}
 
-test('without max_ts a commit lands below a read', () => {
-  expect(contradicts(({ store }) => (store.broken = ['mut:M27']))).toBe(true);
+test('without max_ts a commit lands below a read', async () => {
+  await expectContradiction(({ store }) => (store.broken = ['mut:M27']));
 });
 
-test('without the lock table a read passes a commit that is under way', () => {
-  expect(contradicts(({ store }) => store.concurrency.lockTable.clear())).toBe(true);
+test('without the lock table a read passes a commit that is under way', async () => {
+  await expectContradiction(({ store }) => store.concurrency.lockTable.clear());
 });
 
-test('without lock checks, a read disagrees with the final records', () => {
-  expect(contradicts(({ store }) => (store.broken = ['mut:M20']))).toBe(true);
+test('without lock checks, a read disagrees with the final records', async () => {
+  await expectContradiction(({ store }) => (store.broken = ['mut:M20']));
 });

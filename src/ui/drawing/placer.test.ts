@@ -1,6 +1,6 @@
 // Tests placing labels so that they cover neither each other nor other shapes.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { around, grown, overlaps, isWithin } from './geometry.ts';
 import { beside, either, inside, Placer } from './placer.ts';
@@ -21,9 +21,9 @@ test('a label tries each side, then gets shorter, and then is left out', () => {
   expect(placed(150, 120)).toBeNull();
 });
 
-test('labels stay in the area, and cover neither each other nor an obstacle', () => {
+test('labels stay in the area, and cover neither each other nor an obstacle', async () => {
   const point = fc.record({ x: fc.nat(400), y: fc.nat(100) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(point), (points) => {
       const marks = points.map((each) => around(each, 4));
       const placer = new Placer(area, marks);

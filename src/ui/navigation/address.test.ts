@@ -1,6 +1,6 @@
 // Tests converting between routes and URLs.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FIGURE_NAMES } from '../../projections/pictures/views/names.ts';
 import { parseRoute, print } from './address.ts';
@@ -135,13 +135,13 @@ test('the page’s own parameters survive as they were written, and the last rou
   expect(print({ screen: 'course' }, search)).toBe('?course&host=one&playground&lms=a%20b');
 });
 
-test('printing and parsing the route of any address gives the same route', () => {
+test('printing and parsing the route of any address gives the same route', async () => {
   const pairs = ADDRESSES.flatMap(([address]) => address.replace(/#.*/, '').split(/[?&]/));
   const name = fc.constantFrom(...pairs.map((pair) => pair.replace(/=.*/, '')));
   const odd = fc.tuple(name, fc.string()).map(([key, text]) => `${key}=${text}`);
   const query = fc.array(fc.oneof(fc.constantFrom(...pairs), odd), { maxLength: 4 });
   const link = fc.constantFrom('', '', '#m=a', '#s=a', '#x=a', '#e=a', '#a=a', '#w=a', '#top');
-  fc.assert(
+  await fc.assert(
     fc.property(query, link, (parts, hash) => {
       const route = parseRoute(`?${parts.join('&')}${hash}`);
       expect(parseRoute(print(route))).toEqual(route);

@@ -30,7 +30,9 @@ const handlers = new Map<Scope, KeyHandler>();
 /** Registers the handler for a scope. Returns a function that removes it. */
 export function listenToKeys(scope: Scope, handler: KeyHandler): () => void {
   handlers.set(scope, handler);
-  return () => void (handlers.get(scope) === handler && handlers.delete(scope));
+  return () => {
+    if (handlers.get(scope) === handler) handlers.delete(scope);
+  };
 }
 
 /** Offers the event to each scope's handler in turn, and returns whether one of them handled it. */

@@ -18,7 +18,9 @@ const SEEDS = Array.from({ length: Number(USER_COUNT ?? sampled(3, 40)) }, (_, i
 const REGRESSION_SEEDS = USER_COUNT ? [] : [54, 2057, 2121, 3081, 61_907];
 
 const counts: Record<string, number> = {};
-afterAll(() => void (USER_COUNT && process.stdout.write(`${JSON.stringify(counts)}\n`)));
+afterAll(() => {
+  if (USER_COUNT) process.stdout.write(`${JSON.stringify(counts)}\n`);
+});
 
 test.each([...SEEDS, ...REGRESSION_SEEDS])(
   'user %i sees only correct tables, and always has a next step',

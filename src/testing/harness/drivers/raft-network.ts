@@ -116,7 +116,6 @@ export class BenchNode {
 
   #start(applied: number): RawNode {
     const { voters, learners, log, term, vote, commit, snapshot, ...config } = this.options;
-    void [voters, learners, log, term, vote, commit, snapshot];
     return newRawNode(
       {
         electionTick: 10,

@@ -1,6 +1,6 @@
 // Generates valid random transaction schedules, and the plans that run them.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { bytesOf, isInRange, textOf, type Bytes } from '../../../base/bytes.ts';
 import { readSchedule } from '../../../schedules/notation/read-schedule.ts';
 import {

@@ -34,8 +34,9 @@ export function tableProblems(
     truth,
     table,
     rowsOf: new Map(),
-    claim: (holds, what, about = '') =>
-      void (holds || wrong.push(`${what}: ${JSON.stringify(about)}`)),
+    claim: (holds, what, about = '') => {
+      if (!holds) wrong.push(`${what}: ${JSON.stringify(about)}`);
+    },
     count: (what) => void (counts[what] = (counts[what] ?? 0) + 1),
   };
   const units = oracleUnitsOf(truth);

@@ -139,8 +139,9 @@ export class TrafficOracle {
       limit.type,
     );
     // Reports `what` as missing if `isMet` is false.
-    const needs = (what: string, isMet: boolean): void =>
-      void (isMet || problems.push(`${limit.type} needs ${what}`));
+    const needs = (what: string, isMet: boolean): void => {
+      if (!isMet) problems.push(`${limit.type} needs ${what}`);
+    };
     const from = at - seconds * SECOND;
     const isWithin = (each: { readonly at: number }): boolean => each.at >= from && each.at < at;
     needs(

@@ -75,8 +75,10 @@ export async function openFile(live: Live, file: File): Promise<void> {
     ? openSceneText
     : (text) => openRecording(live, { name, text }, before);
   const read = await readChosen(file);
-  if (read.ok && looksLikeSchedule(read.text) && readSchedule(read.text, { isPrinted: true }).ok)
-    return void (await leaveForSchedule({ text: read.text.trimEnd() }));
+  if (read.ok && looksLikeSchedule(read.text) && readSchedule(read.text, { isPrinted: true }).ok) {
+    await leaveForSchedule({ text: read.text.trimEnd() });
+    return;
+  }
   const done = read.ok ? await (openerOf(read.text) ?? fallback)(read.text) : read;
   if (!done.ok) showNotOpened(name, done.reason);
 }

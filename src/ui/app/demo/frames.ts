@@ -1,6 +1,7 @@
 // Renders a demo video frame by frame, with timers and animations driven by the video's clock.
 
 import type { PageSession } from '../../../browser/page/page-session.ts';
+import type { Session } from '../../../browser/protocol/session-types.ts';
 import { manualClock, type ManualClock } from '../../clock/manual-clock.ts';
 import { replaceClock, wallClock } from '../../clock/wall-clock.ts';
 import { wakeFrameLoop } from '../../state/cluster/frame-loop.ts';
@@ -9,7 +10,7 @@ import { settled } from '../../state/settled.ts';
 
 /** Returns the low-level simulation controls, which the `Session` type omits because views do not need them. */
 export const conductorOf = ({ session }: Live): ReturnType<PageSession['conductor']> =>
-  (session as PageSession).conductor();
+  (session as Session & Pick<PageSession, 'conductor'>).conductor();
 
 let videoClock: ManualClock | undefined;
 

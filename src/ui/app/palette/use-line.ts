@@ -161,7 +161,8 @@ function lineOf(context: PaletteContext, input: PaletteLine['input'], set: SetSt
         return openLesson(live, effect.lesson);
       case 'schedule':
         closePalette();
-        return void (await leaveForSchedule(effect));
+        await leaveForSchedule(effect);
+        return;
       case 'manual':
         useReader.setState({ query: input.current?.value ?? '' });
         if (!keepOpen) closePalette();

@@ -18,7 +18,12 @@ export function OnPicture(): ReactNode {
   useDraftOpensForm();
   useSampleStaysSelected(useMemo(() => entityOf(selection), [selection]));
   return frame === null ? (
-    <span hidden ref={(marker) => void (marker && setFrame(marker.parentElement))} />
+    <span
+      hidden
+      ref={(marker) => {
+        if (marker) setFrame(marker.parentElement);
+      }}
+    />
   ) : (
     <TargetOutline frame={frame} />
   );

@@ -27,7 +27,9 @@ export function useActionHover(actions: readonly Action[]): ActionHover {
   useEffect(() => {
     if (hovered?.cost === undefined && !hovered?.hasPreview) return undefined;
     previewQuietly(hovered);
-    return () => void (usePreview.getState().aim === hovered && previewQuietly(null));
+    return () => {
+      if (usePreview.getState().aim === hovered) previewQuietly(null);
+    };
   }, [hovered]);
   const enter = (id: string) =>
     setState((old) => (old?.id === id ? old : { id, isConfirming: false }));
@@ -36,9 +38,15 @@ export function useActionHover(actions: readonly Action[]): ActionHover {
     hovered,
     isConfirming: state?.isConfirming === true,
     hoverProps: ({ id }) => ({
-      onPointerEnter: ({ pointerType }) => void (pointerType !== 'touch' && enter(id)),
-      onPointerLeave: ({ pointerType }) => void (pointerType !== 'touch' && leave(id)),
-      onFocus: ({ currentTarget }) => void (currentTarget.matches(':focus-visible') && enter(id)),
+      onPointerEnter: ({ pointerType }) => {
+        if (pointerType !== 'touch') enter(id);
+      },
+      onPointerLeave: ({ pointerType }) => {
+        if (pointerType !== 'touch') leave(id);
+      },
+      onFocus: ({ currentTarget }) => {
+        if (currentTarget.matches(':focus-visible')) enter(id);
+      },
       onBlur: () => leave(id),
     }),
     press: (action) => {

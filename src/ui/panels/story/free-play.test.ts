@@ -1,7 +1,7 @@
 // Simulates random clicks in the workbench, and checks every headline and activity log row against the journal.
 // LOOM_GUIDE_MINUTES sets the virtual duration, LOOM_GUIDE_SEED the seed, and LOOM_GUIDE_PDS the number of PD members.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/activity-narration.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
@@ -63,7 +63,7 @@ test('every headline and row is true in free play', { timeout: 60_000 * MINUTES 
   };
   const clicks = fc.tuple(fc.constantFrom(...GESTURES), fc.nat(999), fc.nat(999));
   let given = 0;
-  for (const [gesture, a, b] of fc.sample(fc.noBias(clicks), {
+  for (const [gesture, a, b] of await fc.sample(fc.noBias(clicks), {
     seed: SEED,
     numRuns: 20 * MINUTES,
   })) {

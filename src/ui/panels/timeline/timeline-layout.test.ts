@@ -1,6 +1,6 @@
 // Tests how the timeline converts between time and position, and places labels and marks without overlap.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { extentAround, layoutTimeline, placeTexts, snapped, spread } from './timeline-layout.ts';
 
@@ -34,9 +34,9 @@ test('labels move out of the playhead’s way', () => {
   expect(placed(30, 70, 60)).toBeUndefined();
 });
 
-test('numbered marks never overlap, stay in view, and move only if they must', () => {
+test('numbered marks never overlap, stay in view, and move only if they must', async () => {
   expect(spread([50, 200, 200], 26, bounds)).toEqual([50, 187, 213]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.nat(400), { maxLength: 5 }), (preferred) => {
       const places = spread(
         preferred.toSorted((a, b) => a - b),

@@ -131,7 +131,9 @@ function StoryPlayer({ isAsShared }: { readonly isAsShared: () => boolean }): Re
   const { parts = [], actions = [] } = plan ?? {};
   const replay = (from: Micros): void => {
     session.stop();
-    const onEnd = (): void => void (isUnfinished(live) && session.play());
+    const onEnd = (): void => {
+      if (isUnfinished(live)) session.play();
+    };
     playPlan(live, plan ?? planReplay(live), { from, onEnd });
   };
   const play = (): void => {

@@ -27,7 +27,9 @@ export function LessonButtons({ state, isQuiet }: { state: SceneState; isQuiet: 
   const { scene, steps, phase, hasJustEnded, asking, predicted, touched, failure, world } = state;
   const nextButton = useRef<HTMLButtonElement>(null);
   // Move focus to Next after a prediction, because the focused option has just been disabled.
-  useEffect(() => void (predicted && nextButton.current?.focus()), [predicted]);
+  useEffect(() => {
+    if (predicted) nextButton.current?.focus();
+  }, [predicted]);
   if (scene === null) return null;
   const footer = <p className="lesson-foot">{footerText(state)}</p>;
   if ((asking && !predicted) || touched || failure !== null || world !== null) return footer;

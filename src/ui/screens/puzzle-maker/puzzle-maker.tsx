@@ -66,8 +66,9 @@ function useSearch(draft: PuzzleRead): Search {
     if (!draft.ok) return undefined;
     const controller = new AbortController();
     const { signal } = controller;
-    const report = (update: Omit<Search, 'draft'>): void =>
-      void (signal.aborted || setSearch({ draft, ...update }));
+    const report = (update: Omit<Search, 'draft'>): void => {
+      if (!signal.aborted) setSearch({ draft, ...update });
+    };
     const onProgress = (tried: number, total: number): void =>
       report({ progress: { tried, total } });
     const threads = experimentThreads();

@@ -70,7 +70,9 @@ export function BreakHalf(props: HalfProps): ReactNode {
   const judged = useNewest(order, judge);
   const isBroken = judged?.request === order ? judged.answer : null;
   const save = useEffectEvent(() => order !== answer.order && onAnswer({ order }));
-  useEffect(() => void (isBroken === true && save()), [isBroken]);
+  useEffect(() => {
+    if (isBroken === true) save();
+  }, [isBroken]);
   const error = shown?.error ?? judged?.error;
   const words =
     shown === null || turnPicture === null || error

@@ -118,7 +118,9 @@ export function FixHalf(props: HalfProps & { readonly onward: NavLink | undefine
   const save = useEffectEvent(
     () => JSON.stringify(fix) !== JSON.stringify(answer.fix) && onAnswer({ fix }),
   );
-  useEffect(() => void (isFixed && save()), [isFixed]);
+  useEffect(() => {
+    if (isFixed) save();
+  }, [isFixed]);
   const words = latestDrawing?.error
     ? wordsWithoutRun(latestDrawing.error)
     : headlineOf(puzzle, test, order, isDrawn ? picture?.words : undefined);

@@ -75,7 +75,9 @@ export function RecoveryView({ request }: { readonly request: Request }) {
   useEffect(() => {
     shouldResume.current ||= session.state().playing;
     session.stop();
-    return () => void (shouldResume.current && session.play());
+    return () => {
+      if (shouldResume.current) session.play();
+    };
   }, [session]);
   const progress = useLiveModel((world) => progressOf(world, startedAt), [startedAt]);
   const blocker = useLiveModel((world) => blockerWords(world, request.stores), [request]);

@@ -90,7 +90,9 @@ export function WhatIfView({ subject }: { subject: Subject }) {
     const { playing } = session.state();
     session.stop();
     void session.exportRecording().then((text) => setRead(readRecording(text)));
-    return () => void (playing && session.play());
+    return () => {
+      if (playing) session.play();
+    };
   }, [session]);
   const problem = read?.ok === true ? openingProblem(read.recording, subject) : null;
   useEffect(() => {

@@ -1,6 +1,6 @@
 // Tests which range of time the timeline shows as time runs and as the user zooms.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { setTimelineZoom, useTimelineZoom, zoomBy } from './timeline-zoom.ts';
 import {
@@ -20,8 +20,8 @@ test('the window of a short recording begins at zero, and the window moves only 
   expect(timelineWindow(21_000_000, SPAN)).toEqual(timelineWindow(20_000_000, SPAN));
 });
 
-test('the present is always in view, with some space after it', () => {
-  fc.assert(
+test('the present is always in view, with some space after it', async () => {
+  await fc.assert(
     fc.property(instant, (now) => {
       const { from, to } = timelineWindow(now, SPAN);
       expect(to - now).toBeGreaterThanOrEqual(0.1 * SPAN);
@@ -30,8 +30,8 @@ test('the present is always in view, with some space after it', () => {
   );
 });
 
-test('an episode keeps its place and its scale however long time runs, and now stays in view', () => {
-  fc.assert(
+test('an episode keeps its place and its scale however long time runs, and now stays in view', async () => {
+  await fc.assert(
     fc.property(instant, fc.nat(90_000_000), instant, (from, length, later) => {
       const episode = { from, to: from + length };
       const first = focusWindow(episode, episode.to, framing);
@@ -44,10 +44,10 @@ test('an episode keeps its place and its scale however long time runs, and now s
   );
 });
 
-test('a held window moves only when the viewed moment is outside it', () => {
+test('a held window moves only when the viewed moment is outside it', async () => {
   const held = { from: 4_000_000, to: 20_000_000 };
   expect(windowAround(5_000_000, held)).toBe(held);
-  fc.assert(
+  await fc.assert(
     fc.property(instant, (at) => {
       const { from, to } = windowAround(at, held);
       expect([from >= 0, from <= at, at <= to]).toEqual([true, true, true]);

@@ -98,7 +98,9 @@ function positionsOf(on: string | null, layer: HTMLElement | null, isAlone: bool
 /** Performs the action and swallows the second click of a double click, which could restart the store that was just killed. */
 function perform(): void {
   const stop = new AbortController();
-  const swallow = (event: MouseEvent): void => void (event.detail > 1 && event.stopPropagation());
+  const swallow = (event: MouseEvent): void => {
+    if (event.detail > 1) event.stopPropagation();
+  };
   for (const type of ['click', 'dblclick'] as const)
     addEventListener(type, swallow, { capture: true, signal: stop.signal });
   wallClock.after(DOUBLE_CLICK_MS, () => stop.abort());

@@ -80,7 +80,7 @@ export function useOrderSquares(
   const programs = JSON.stringify([printSchedule(serialForm(schedule)), edition, without, path]);
   const stored = useOrderResults();
   const { rows, requested, error } = stored.programs === programs ? stored : emptyResults(programs);
-  // oxlint-disable-next-line react-hooks/exhaustive-deps -- The list depends only on the programs.
+  // oxlint-disable-next-line react-hooks/exhaustive-deps, react/memo-dependencies -- The list depends only on the programs.
   const list = useMemo(() => listOrders(schedule), [programs]);
   const others = list.orders.length > ALL_MODES_MAX ? requested : offered;
   const modes = [...new Set([mode, ...others])];
@@ -90,6 +90,7 @@ export function useOrderSquares(
       useOrderResults.setState(emptyResults(programs));
     if (!isEnabled) return undefined;
     const controller = new AbortController();
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- `programs` and `modesKey` stand for these values.
     asWork('orders', runMissing(plan, list, modes, controller.signal)).catch(
       (thrown: unknown) =>
         controller.signal.aborted || useOrderResults.setState({ error: errorText(thrown) }),

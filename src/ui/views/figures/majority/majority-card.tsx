@@ -76,7 +76,9 @@ function Switch({ card, control }: { card: Card; control: HandleRef }): ReactNod
   if (!control.values.includes(action)) return null;
   const { icon, name } = ACTIONS[action];
   // Ignore a second click before the cluster responds and the card updates, or the command would be sent twice.
-  const press = (): void => void (control.value === action || control.move(action));
+  const press = (): void => {
+    if (control.value !== action) control.move(action);
+  };
   return (
     <button type="button" aria-label={name(nodeName(card.store))} onClick={press}>
       <Icon name={icon} />
