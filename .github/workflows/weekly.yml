@@ -13,10 +13,6 @@ jobs:
   tests:
     runs-on: ubuntu-latest
     timeout-minutes: 180
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 24]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -24,7 +20,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npx playwright install --with-deps chromium
@@ -34,7 +30,7 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: screenshots-node-${{ matrix.node }}
+          name: screenshots
           path: test-results
 
   tour:
@@ -42,7 +38,7 @@ jobs:
     timeout-minutes: 30
     # The tour installs Firefox and WebKit only as root on Debian, because Ubuntu's Firefox is a snap.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       # Browsers need more shared memory than Docker's default of 64 MB.
       options: --init --shm-size 2g
     steps:
@@ -61,7 +57,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       # Each run takes the next seeds, and running a failed job again repeats its own.

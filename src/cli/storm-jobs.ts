@@ -70,14 +70,14 @@ async function storm(
   return { ...result, reproduction };
 }
 
-/** Starts a CPU timer. Falls back to wall-clock time in older Node versions, which cannot measure a single thread. */
+/** Starts measuring processor time. A worker counts only its own thread, because other jobs share the process. */
 function stopwatch(): () => string {
-  const { threadCpuUsage } = process as { threadCpuUsage?: () => NodeJS.CpuUsage };
-  const used = () => (isMainThread ? process.cpuUsage() : threadCpuUsage?.call(process));
-  const seconds = (usage = used()): number =>
-    usage === undefined ? performance.now() / 1000 : (usage.user + usage.system) / 1e6;
+  const seconds = (): number => {
+    const { user, system } = isMainThread ? process.cpuUsage() : process.threadCpuUsage();
+    return (user + system) / 1e6;
+  };
   const began = seconds();
-  return () => `${(seconds() - began).toFixed(1)} ${used() === undefined ? 's' : 'processor s'}`;
+  return () => `${(seconds() - began).toFixed(1)} processor s`;
 }
 
 /** Searches for a run that fails with the rule disabled. Returns null if disabling that rule alone is known to be safe. */

@@ -29,7 +29,7 @@ if (gone.length > 0) {
   process.exit(1);
 }
 
-// Use `defineProperties`, because newer Node versions define some of these globals as getters, which cannot be assigned.
+// Use `defineProperties`, because Node defines some of these globals as getters, which cannot be assigned.
 Object.defineProperties(globalThis, Object.getOwnPropertyDescriptors(pageGlobals()));
 const samples = await writeSamples();
 const expected = await openSamples(samples);
