@@ -1,6 +1,5 @@
 // Tests the `loom experiment` command in a child process.
 
-// @ci
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,6 +1,5 @@
 // Runs exported demo scripts on an in-memory cluster. The page tests run them in a browser.
 
-// @ci
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';

@@ -1,4 +1,3 @@
-// @ci
 // Simulated users operate the Transactions tab while an oracle checks its table. Set LOOM_VISITORS=300 for more users,
 // and LOOM_SEED for the first seed.
 
