@@ -149,13 +149,25 @@ export async function axeFindingsNow(part: Locator): Promise<string[]> {
 const scan = (part: Locator): Promise<string[]> =>
   part.evaluateAll(async (elements) => {
     const { axe } = window as unknown as { axe: typeof Axe };
+    // A card, tile or message draws data, which its name puts into words. That text is not a label to be repeated.
+    const isDrawnData = (rule: string, { element }: Axe.NodeResult): boolean =>
+      rule === 'label-content-name-mismatch' &&
+      Boolean(element?.closest('.cluster-picture, [data-mark]'));
     const findings = async (options: Axe.RunOptions) => {
       // Finish transitions first, so that contrast is measured on the final colors.
       for (const animation of document.getAnimations()) animation.finish();
-      const { violations } = await axe.run(elements, { resultTypes: ['violations'], ...options });
+      const { violations } = await axe.run(elements, {
+        resultTypes: ['violations'],
+        elementRef: true,
+        ...options,
+      });
       return violations
         .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-        .flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html.slice(0, 160)}`));
+        .flatMap(({ id, nodes }) =>
+          nodes
+            .filter((node) => !isDrawnData(id, node))
+            .map((node) => `${id}: ${node.html.slice(0, 160)}`),
+        );
     };
     const { dataset } = document.documentElement;
     const changeTheme = () => (dataset['theme'] = dataset['theme'] === 'dark' ? 'light' : 'dark');

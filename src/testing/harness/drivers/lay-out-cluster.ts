@@ -43,7 +43,7 @@ export function filled(world: World, plan: PicturePlan, topic?: PictureTopic): D
     detail: plan.detail,
   });
   const layout = (isRing ? layOutRing : layOutGrid)(plan, cardsOn(topic, world, world.at, usual));
-  return { overview, layout, routes: (isRing ? ringRoutes : gridRoutes)(layout) };
+  return { overview, layout, routes: (isRing ? ringRoutes : gridRoutes)(layout, overview.heads) };
 }
 
 export function laidOut(

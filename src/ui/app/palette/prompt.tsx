@@ -73,12 +73,8 @@ export function Prompt({ line, isSearch, combobox, onKeyDown }: Props): ReactNod
           })}
         />
       </div>
-      <button
-        type="button"
-        className="palette-close"
-        aria-label={t('Close the palette')}
-        onClick={closePalette}
-      >
+      <button type="button" className="palette-close" onClick={closePalette}>
+        <span className="unseen">{t('Close the palette')}</span>
         <kbd className="key">{t('Esc')}</kbd>
         <Icon name="close" />
       </button>

@@ -44,7 +44,10 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   // `extras` (optional layers) and `tools` (dragging and fault tools) are null until they load, after the first screen.
   const extras = useExtras();
   const tools = useTools();
-  const routes = useMemo(() => shape.routesOf(layout), [shape, layout]);
+  const routes = useMemo(
+    () => shape.routesOf(layout, overview.heads),
+    [shape, layout, overview.heads],
+  );
   const drawn = { overview, layout, routes };
   const whyStep = useShownStep((shown) => shown.step);
   const ownLines = (shape.linesOf ?? extras?.ringLines)?.(drawn) ?? [];

@@ -1,7 +1,9 @@
 // Computes the paths in the grid. An entry travels along its own index, and other Raft messages on arcs left of the discs.
 // A client's messages come down on the column's other side, so that the two never tangle.
 
+import { textWidth } from '../../../../language/text-width.ts';
 import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
+import type { StoreHeader } from '../../../../projections/pictures/cluster/store-groups.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { centreOf, type Box, type Point } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
@@ -48,7 +50,18 @@ function textsOf(layout: Layout, card: CardModel): Box[] {
   ];
 }
 
-export function gridRoutes(layout: Layout): Routes {
+/** On a phone, a store's fault is written on the lower edge of its row, where the pills wait. */
+function edgeRemarks({ plan, boxes }: Layout, heads: readonly StoreHeader[]): Box[] {
+  if (!isNarrow(plan.width)) return [];
+  return heads.flatMap(({ node, remark }) => {
+    if (remark === null || remark.tone === 'plain') return [];
+    const { x, y, height } = boxIn(boxes, node);
+    const width = textWidth(remark.words, 12, true) + 8;
+    return { x: x + 4, y: y + height - 8, width, height: 14 };
+  });
+}
+
+export function gridRoutes(layout: Layout, heads: readonly StoreHeader[]): Routes {
   const { plan, boxes, ranges, cards } = layout;
   const { stores, storeHead } = plan;
   const isStore = (node: NodeId): boolean => stores.includes(node);
@@ -135,15 +148,7 @@ export function gridRoutes(layout: Layout): Routes {
     // Left of the first column, a label may also reach in between the stores' names.
     .filter(({ gutter }, i) => gutter >= (i === 0 ? 1 : 60))
     .map(({ x, gutter }) => ({ ...first, x: x - gutter, width: gutter }));
-  // On a phone, the word “down” lies on the lower edge of its store's row, where the pills wait.
-  const downWords = stores
-    .filter(
-      (store) =>
-        isNarrow(plan.width) && cards.some((it) => it.store === store && it.status === 'down'),
-    )
-    .map((store) => boxIn(boxes, store))
-    .map(({ x, y, height }) => ({ x: x + 4, y: y + height - 8, width: 40, height: 14 }));
-  const texts = [...cards.flatMap((card) => textsOf(layout, card)), ...downWords];
+  const texts = [...cards.flatMap((card) => textsOf(layout, card)), ...edgeRemarks(layout, heads)];
   return routesAlong(
     plan,
     { between, link, texts },

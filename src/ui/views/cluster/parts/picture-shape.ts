@@ -5,6 +5,7 @@ import type { Bytes } from '../../../../base/bytes.ts';
 import type { Capacity, RangeCards } from '../../../../projections/pictures/cluster/cards.ts';
 import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
 import type { PictureRange } from '../../../../projections/pictures/cluster/ranges.ts';
+import type { StoreHeader } from '../../../../projections/pictures/cluster/store-groups.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Layout, PicturePlan } from '../layout/layout.ts';
 import type { DrawnCluster, PictureLine } from '../layout/lines.ts';
@@ -62,7 +63,7 @@ export interface ShapeProps extends DrawnCluster {
 export interface PictureShape {
   readonly capacityOf: (plan: PicturePlan, range: PictureRange) => Capacity | null;
   readonly layOut: (plan: PicturePlan, model: RangeCards) => Layout;
-  readonly routesOf: (layout: Layout) => Routes;
+  readonly routesOf: (layout: Layout, heads: readonly StoreHeader[]) => Routes;
   /** The lines that only this shape draws. */
   readonly linesOf?: (drawn: DrawnCluster) => PictureLine[];
   /** Draws the stores and their replicas. */
