@@ -42,9 +42,13 @@ const SHORT = 'scene=lessons/short.yaml';
 const STEP_TEXTS = [/^One/, /^Two/, /^Which\?.*Yes/, /Three/];
 
 /** `openDeck` puts these slides between two plain ones. */
-const test = freshTest.extend<{ openDeck: (...slides: string[]) => Promise<void> }>({
+const test = freshTest.extend<{
+  deckHost: string;
+  openDeck: (...slides: string[]) => Promise<void>;
+}>({
   fewerFrames: true,
-  openDeck: async ({ page, context, baseURL }, give) => {
+  deckHost: 'localhost',
+  openDeck: async ({ page, context, baseURL, deckHost }, give) => {
     await context.route('**/lessons/short.yaml', (route) => route.fulfill({ json: LESSON }));
     let html = '';
     const server = createServer((_, response) =>
@@ -60,7 +64,7 @@ const test = freshTest.extend<{ openDeck: (...slides: string[]) => Promise<void>
         <div class="reveal"><div class="slides">${sections}</div></div>
         <script>${revealFile('reveal.js')}</script>
         <script>Reveal.initialize(); ${example('Reveal.')}</script>`;
-      await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/`);
+      await page.goto(`http://${deckHost}:${(server.address() as AddressInfo).port}/`);
       await page.locator('.reveal.ready').waitFor();
     });
     server.close();
@@ -88,17 +92,23 @@ async function press(page: Page, key: string, number: number, texts: RegExp[] = 
 }
 
 for (const mode of ['embed', 'present&storage=memory']) {
-  test(`${mode}: a clicker plays two lessons in a row, forward and backward`, async ({
-    page,
-    openDeck,
-  }) => {
-    await openDeck(iframe(`${mode}&${SHORT}`), iframe(`${mode}&${SHORT}&step=2`, 'data-src'));
-    await press(page, 'PageDown', 1, STEP_TEXTS);
-    await press(page, 'PageDown', 2, STEP_TEXTS.slice(1));
-    await press(page, 'PageDown', 3);
-    await press(page, 'PageUp', 2, STEP_TEXTS.slice(1).toReversed());
-    await press(page, 'PageUp', 1, STEP_TEXTS.toReversed());
-    await press(page, 'PageUp', 0);
+  test.describe(() => {
+    // Playwright can lose a frame that moves between processes, as one from another site does each time it is unloaded.
+    // This deck is therefore on Loom's site, but still on another origin.
+    test.use({ deckHost: '127.0.0.1' });
+
+    test(`${mode}: a clicker plays two lessons in a row, forward and backward`, async ({
+      page,
+      openDeck,
+    }) => {
+      await openDeck(iframe(`${mode}&${SHORT}`), iframe(`${mode}&${SHORT}&step=2`, 'data-src'));
+      await press(page, 'PageDown', 1, STEP_TEXTS);
+      await press(page, 'PageDown', 2, STEP_TEXTS.slice(1));
+      await press(page, 'PageDown', 3);
+      await press(page, 'PageUp', 2, STEP_TEXTS.slice(1).toReversed());
+      await press(page, 'PageUp', 1, STEP_TEXTS.toReversed());
+      await press(page, 'PageUp', 0);
+    });
   });
 
   test(`${mode}: a key press counts even before the deck knows that the lesson is ready`, async ({
