@@ -5,7 +5,9 @@ import type { Command } from '../../sim/command.ts';
 import { storeNode, type Micros, type NodeId, type PeerId, type RegionId } from '../../tikv/ids.ts';
 import {
   newestItem,
+  newestTie,
   snapshotNeedOf,
+  tiesOf,
   type CatchUpNeed,
   type ReturningStore,
 } from '../state/activity.ts';
@@ -29,9 +31,13 @@ import { bringsBack } from '../../sim/commands/fault.ts';
 export function noteTie(world: World, at: Micros, store: NodeId, region: RegionId): void {
   const term = world.replicas[store]?.[region]?.term ?? 0;
   // Return early if this term's tie is already listed, because checking for a tie is expensive.
-  if (newestItem(world.history, 'tie', (item) => item.region === region)?.term === term) return;
+  if (newestTie(world.history, (tie) => tie.region === region)?.term === term) return;
   const stores = tiedCandidates(world, region, term);
-  if (stores.length > 0) putActivity(world, at, { type: 'tie', region, term, stores });
+  if (stores.length === 0) return;
+  // Under a short election timeout, ties never end, and would otherwise push everything else out of the list.
+  const earlier = mergeableItem(world, 'tie');
+  const others = earlier ? tiesOf(earlier).filter((tie) => tie.region !== region) : [];
+  putActivity(world, at, { type: 'tie', region, term, stores, others }, earlier);
 }
 
 /**

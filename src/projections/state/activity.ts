@@ -125,14 +125,17 @@ export interface StrandedWrites {
   readonly keys: readonly Bytes[];
 }
 
+/** A tied election: none of these candidates can get a majority from the stores that it can reach. */
+interface Tie {
+  readonly at: Micros;
+  readonly region: RegionId;
+  readonly term: number;
+  readonly stores: readonly NodeId[];
+}
+
 export type ActivityFacts =
-  /** A tied election: none of these candidates can get a majority from the stores that it can reach. */
-  | {
-      readonly type: 'tie';
-      readonly region: RegionId;
-      readonly term: number;
-      readonly stores: readonly NodeId[];
-    }
+  /** The latest tie. `others` has the latest of each other Region whose ties were merged into this item. */
+  | ({ readonly type: 'tie'; readonly others: readonly Tie[] } & Omit<Tie, 'at'>)
   /** The store rejected the vote or pre-vote request because the candidate's log is behind. */
   | {
       readonly type: 'vote-refused';
@@ -236,6 +239,21 @@ export const newestItem = <Type extends ActivityItem['type']>(
   activity.findLast(
     (item): item is ItemOf<Type> => item.type === type && matches(item as ItemOf<Type>),
   );
+
+/** Returns an item's ties, which are the latest of each Region, oldest first. */
+export const tiesOf = ({ others, at, region, term, stores }: ItemOf<'tie'>): Tie[] => [
+  ...others,
+  { at, region, term, stores },
+];
+
+/** Returns the newest tie that matches as an item of its own, even if it was merged with others. */
+export function newestTie(
+  activity: readonly ActivityItem[],
+  matches: (tie: Tie) => boolean,
+): ItemOf<'tie'> | undefined {
+  const item = newestItem(activity, 'tie', (each) => tiesOf(each).some(matches));
+  return item && { ...item, ...tiesOf(item).findLast(matches), others: [], count: 1 };
+}
 
 /** The maximum number of items. The oldest is dropped first. */
 export const ACTIVITY_KEPT = 100;

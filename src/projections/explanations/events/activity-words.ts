@@ -42,7 +42,9 @@ export function itemText(item: ActivityItem, perspective: Perspective = AS_USER)
     case 'elections':
       return electionsText(item);
     case 'tie':
-      return t('{stores} split the vote.', { stores: nodeNames(item.stores) });
+      return count === 1
+        ? t('{stores} split the vote.', { stores: nodeNames(item.stores) })
+        : t('Candidates split the vote {count, number} times.', { count });
     case 'vote-refused':
       return t('{store} refused {candidate} a {pre, select, true {pre-vote} other {vote}}.', {
         store: nodeName(item.store),

@@ -47,7 +47,7 @@ import {
   regionsName,
   problemsOf,
 } from './cluster-problems.ts';
-import { newestItem, snapshotNeedOf } from '../../state/activity.ts';
+import { newestItem, newestTie, snapshotNeedOf } from '../../state/activity.ts';
 import { needSentence } from '../../topics/raft/catch-up-words.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 import {
@@ -152,7 +152,7 @@ function leaderNeededSentence(world: World): string {
 export function narrateTie(world: World): Narration | null {
   const { vacant: leaderless } = problemsOf(world);
   if (leaderless.length === 0) return null;
-  const item = newestItem(world.history, 'tie', ({ region, term }) => {
+  const item = newestTie(world.history, ({ region, term }) => {
     const last = termSpans(world, region).at(-1);
     return (
       last?.term === term && last.leader === null && leaderless.some(({ id }) => id === region)
@@ -259,9 +259,8 @@ function takenOver(world: World, since: Micros): Narration | null {
     region: region.id,
   }));
   const item = newestItem(world.history, 'elections', ({ at }) => at >= since);
-  const tie = newestItem(
+  const tie = newestTie(
     world.history,
-    'tie',
     ({ at, region }) =>
       at >= Math.min(since, item?.gap?.from ?? since) &&
       changes.some((each) => each.region.id === region),

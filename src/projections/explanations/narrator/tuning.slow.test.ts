@@ -13,6 +13,7 @@ import {
 import { plainSpaces } from '../../../testing/harness/drivers/why-of.ts';
 import { headlineSubject } from '../actions/headline-subject.ts';
 import { nextStep } from '../actions/next-step.ts';
+import { storyOf } from '../story/story.ts';
 import { reasonSentence } from '../why/answer/summary.ts';
 import { why } from '../why/why.ts';
 import { narrate } from './narrate.ts';
@@ -134,4 +135,14 @@ test('Traffic’s diagnosis gives way to toppling leaders', async () => {
   const lab = await labOf(1);
   await runAll(lab, ['wait 3s', 'load traffic 5/s', 'wait 1s', 'tune timeout 40ms', 'wait 1s']);
   expect(narrateTraffic(lab.world, lab.conductor.now).kind).toBe('toppling');
+});
+
+test('endless split votes share one row of the story, so that the change and its Undo stay', async () => {
+  const { lab } = await listener(2);
+  await runAll(lab, ['requests keys 5/s', 'wait 12s', 'tune timeout 50ms', 'wait 12s']);
+  const rows = storyOf(lab.world).map(({ text }) => plainSpaces(text));
+  expect(rows.filter((text) => text.includes('split the vote'))).toEqual([
+    expect.stringMatching(/^Candidates split the vote \d\d+ times\.$/),
+  ]);
+  expect(rows.slice(0, 8)).toContain('You set the election timeout to 50 ms.');
 });

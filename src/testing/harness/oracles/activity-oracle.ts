@@ -227,6 +227,16 @@ const LINE_CHECKS: Claims = [
       nodes(who).every((store) => hasEvent(facts, 'raft/became-candidate', store, at)),
   ],
   [
+    /^Candidates split the vote ([\d,]+) times\.$/,
+    (facts, [count], at) => {
+      const rounds = Map.groupBy(
+        facts.all('raft/became-candidate').filter((each) => each.at <= at),
+        ({ event }) => `${event.region} ${event.term}`,
+      );
+      return [...rounds.values()].filter(({ length }) => length > 1).length >= parseCount(count);
+    },
+  ],
+  [
     /^(S\d+) refused S\d+ a (pre-vote|vote)\.$/,
     (facts, [who, kind], at) =>
       facts

@@ -17,12 +17,7 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { useIsPast, useLive } from '../../state/cluster/live.ts';
 import { Stage } from '../../views/stage.tsx';
 import { closePalette, usePalette } from '../../state/selection/palette-store.ts';
-import {
-  closeTune,
-  toggleSide,
-  useCoveringSelection,
-  usePanels,
-} from '../../state/selection/panels.ts';
+import { toggleSide, useCoveringSelection, usePanels } from '../../state/selection/panels.ts';
 import { useViewer, type Tool } from '../../state/selection/viewer-store.ts';
 import { TimeControls } from '../../panels/timeline/time-controls.tsx';
 import { useInScene } from '../../state/lesson/scene-store.ts';
@@ -31,12 +26,10 @@ import { BenchBar } from './bench-bar.tsx';
 import { Drawer } from './drawer.tsx';
 import { usePanelMemory } from './panel-memory.ts';
 import { Side } from './side.tsx';
-import { lazily } from '../../components/lazy-component.ts';
 import { Loading } from '../../components/loading.tsx';
 import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
 import { useRequestsSpeed } from '../../actions/requests-speed.ts';
-
-const TunePanel = lazily(() => import('../../panels/tune/tune-panel.tsx'), 'TunePanel');
+import { TunePanel } from '../../panels/tune/tune-panel.tsx';
 
 /** Shows the active tool's icon as the cursor. */
 const cursorStyle = (tool: Tool) =>
@@ -101,11 +94,7 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
         </Loading>
         {phone && side === 'closed' && <NewestAction />}
         {hasActions && <ActionRow />}
-        {hasActions && isTuneOpen && (
-          <Loading onClose={closeTune}>
-            <TunePanel />
-          </Loading>
-        )}
+        {hasActions && isTuneOpen && <TunePanel />}
         <Loading area="deck">
           <TimeControls phone={phone} />
         </Loading>
