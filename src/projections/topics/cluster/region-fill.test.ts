@@ -3,10 +3,11 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterConfig } from '../../../sim/cluster-config.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { labOf, recorded, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { labOf, recorded, runAll, txnLabOf } from '../../../testing/harness/drivers/lab-of.ts';
 import { foldRecord } from '../../fold/fold.ts';
 import { newWorld } from '../../state/world.ts';
 import { regionFill, type RegionFill } from './region-fill.ts';
+import { mapRegions } from './region-map.ts';
 
 /** Returns, for each automatic split, the fill on screen just before it and the fill by the leader's own figures. */
 function fillsAtSplits(records: readonly JournalRecord[]) {
@@ -67,6 +68,15 @@ test('a key counts as soon as it is applied, and its tombstone until its range i
   await runAll(lab, ['delete-range a b', 'wait 1s']);
   expect(regionFill(lab.world, 1)).toMatchObject({ count: 1, unit: 'keys' });
   expect(regionFill(lab.world, 99)).toBeNull();
+});
+
+test('an empty Region counts rows, as its transactional neighbors do', async () => {
+  const lab = await txnLabOf();
+  await runAll(lab, ['wait 3s', 'put zoe 1', 'wait 1s', 'split kim', 'wait 2s']);
+  expect(mapRegions(lab.world).map(({ id }) => regionFill(lab.world, id))).toMatchObject([
+    { count: 0, unit: 'rows' },
+    { count: 1, unit: 'rows' },
+  ]);
 });
 
 test('PD’s figures take over when a key has more versions than the world keeps', async () => {

@@ -15,7 +15,7 @@ import type { StableWorld, World } from '../../state/world.ts';
 export interface RegionFill {
   readonly count: number;
   readonly limit: number;
-  /** `rows` means that the count includes MVCC records or the tombstones of deleted raw keys. */
+  /** `rows` means that MVCC records or the tombstones of deleted raw keys count too. */
   readonly unit: 'keys' | 'rows' | 'bytes';
   /** `count` divided by `limit`. It can exceed 1, because the leader checks only now and then. */
   readonly share: number;
@@ -90,7 +90,8 @@ function fillOf(
   const maxSize = world.settings['coprocessor.region-max-size'];
   if (size / maxSize > count / maxKeys)
     return { count: size, limit: maxSize, unit: 'bytes', share: size / maxSize };
-  const unit = count > data.length ? 'rows' : 'keys';
+  const hasOnlyRawKeys = count === 0 ? !world.kindsWritten.txn : count === data.length;
+  const unit = hasOnlyRawKeys ? 'keys' : 'rows';
   return { count, limit: maxKeys, unit, share: count / maxKeys };
 }
 
