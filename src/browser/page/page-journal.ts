@@ -1,16 +1,17 @@
-// Buffers the newest journal records on the page for late subscribers, and drops older ones.
+// Buffers the newest journal records on the page for late subscribers, and drops most of the older ones.
 // (determinism.md#bounded-journal)
 
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { RECORDS_KEPT, type RecordListener } from '../protocol/session-types.ts';
+import { OLDER_PER_TYPE, RECORDS_KEPT, type RecordListener } from '../protocol/session-types.ts';
 
 export class PageJournal {
   readonly #listeners = new Set<RecordListener>();
   #start: World | null = null;
   #records: JournalRecord[] = [];
+  readonly #older = new Map<string, readonly JournalRecord[]>();
   #reached: Micros = 0;
 
   /** The virtual time that the engine has reached. */
@@ -23,9 +24,15 @@ export class PageJournal {
     return this.#records;
   }
 
+  /** The last few records of each type that came before the buffered ones, oldest first. */
+  get older(): ReadonlyMap<string, readonly JournalRecord[]> {
+    return this.#older;
+  }
+
   reset(begin: World | null = null): void {
     this.#start = begin;
     this.#records = [];
+    this.#older.clear();
     this.#reached = begin?.at ?? 0;
     for (const listener of this.#listeners) listener.reset(this.#initialWorld());
   }
@@ -35,7 +42,10 @@ export class PageJournal {
     const first = this.#records[0]?.n ?? Infinity;
     const continues = begin.records === shared && first < shared;
     this.#records = continues ? this.#records.slice(0, shared - first) : [];
-    if (!continues) this.#start = begin;
+    if (!continues) {
+      this.#start = begin;
+      this.#older.clear();
+    }
     this.#reached = begin.at;
     for (const listener of this.#listeners)
       if (listener.rewind === undefined) listener.reset(keepWorld(begin));
@@ -51,9 +61,17 @@ export class PageJournal {
     for (const record of batch) this.#records.push(record);
     // Trim in large chunks, because every removal from the front copies all the remaining records.
     const excess = this.#records.length - RECORDS_KEPT;
-    if (excess > RECORDS_KEPT / 4) this.#records = this.#records.slice(excess);
+    if (excess > RECORDS_KEPT / 4) this.#dropOldest(excess);
     this.#reached = reached;
     for (const listener of this.#listeners) listener.records(batch, reached);
+  }
+
+  /** Rare records, such as a kill, outlast the routine ones, because they may explain something much later. */
+  #dropOldest(count: number): void {
+    const dropped = Map.groupBy(this.#records.slice(0, count), ({ event }) => event.type);
+    for (const [type, records] of dropped)
+      this.#older.set(type, [...(this.#older.get(type) ?? []), ...records].slice(-OLDER_PER_TYPE));
+    this.#records = this.#records.slice(count);
   }
 
   /** Sends the listener the buffered records, then each new batch. Returns a function that unsubscribes. */

@@ -246,6 +246,7 @@ export class PageSession implements Session {
   };
   readonly onRecords: Session['onRecords'] = (listener) => this.#journal.listen(listener);
   readonly kept: Session['kept'] = () => this.#journal.kept;
+  readonly older: Session['older'] = () => this.#journal.older;
 
   readonly noteDriven = (): void => void (this.#timesDriven += 1);
   readonly timesDriven = (): number => this.#timesDriven;

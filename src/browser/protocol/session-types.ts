@@ -278,6 +278,8 @@ export interface ClusterHistoryCalls {
 
 /** The page keeps at least this many of the newest records. */
 export const RECORDS_KEPT = 200_000;
+/** Of the records before those, it keeps this many of each type. */
+export const OLDER_PER_TYPE = 200;
 
 /** The storage key of the recording that a cluster was originally opened from. */
 export const ORIGINAL = 'original';
@@ -334,6 +336,8 @@ export interface Session {
   onRecords(listener: RecordListener): () => void;
   /** Returns the buffered records, in order and without gaps. At least the newest 200,000 are kept. */
   kept(): readonly JournalRecord[];
+  /** Returns the last few records of each type from before those of `kept`. */
+  older(): ReadonlyMap<string, readonly JournalRecord[]>;
 
   /**
    * Call this once per animation frame, with its timestamp. Advances time while playing. The gap between frames is capped

@@ -143,10 +143,14 @@ export function showElection({ region, at }: ElectionLink): void {
 }
 
 function moveTo({ source }: Live, summary: WhySummary, index: number | null): void {
-  selectedStep = index;
   const step = index === null ? undefined : summary.steps[index];
-  if (step !== undefined) source.lookBack.to(step.at);
-  highlight(summary, index);
+  const isTooOld = step !== undefined && step.at < source.lookBack.begins();
+  if (isTooOld) {
+    source.lookBack.backToNow();
+    showAnswer(t('That step was too long ago to show, so the picture shows the present.'), false);
+  } else if (step !== undefined) source.lookBack.to(step.at);
+  selectedStep = isTooOld ? null : index;
+  highlight(summary, selectedStep);
 }
 
 function highlight({ steps, trace }: WhySummary, current: number | null): void {

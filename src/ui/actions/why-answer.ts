@@ -46,7 +46,7 @@ export const operationIn = (selection: WhyTarget): number | null =>
 /** Builds the input for `why`: the given state of the cluster and the journal records that led to it. */
 export function queryAt({ session }: Live, world: World, now: Micros): Query {
   const kept = session.kept();
-  const records = recordsOf(kept.slice(0, world.records - (kept[0]?.n ?? 0)));
+  const records = recordsOf(kept.slice(0, world.records - (kept[0]?.n ?? 0)), session.older());
   const violations = session.state().violations.map(({ violation }) => violation);
   return { world, records, now, violations, firstEdition: session.state().edition };
 }

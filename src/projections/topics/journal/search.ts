@@ -155,9 +155,12 @@ export const lastCommand = (
 export const latest = <R extends JournalRecord>(records: readonly (R | null)[]): R | null =>
   records.reduce((a, b) => (b !== null && (a === null || b.n > a.n) ? b : a), null);
 
-/** Indexes a list of consecutive records, so that the functions above can search it. */
-export function recordsOf(kept: readonly JournalRecord[]): Records {
-  const byType = new Map<string, JournalRecord[]>();
+/** Indexes consecutive records for the functions above. `older` has the last ones of each type that came before them. */
+export function recordsOf(
+  kept: readonly JournalRecord[],
+  older: ReadonlyMap<string, readonly JournalRecord[]> = new Map(),
+): Records {
+  const byType = new Map([...older].map(([type, records]) => [type, [...records]]));
   for (const record of kept) {
     const list = byType.get(record.event.type);
     if (list === undefined) byType.set(record.event.type, [record]);
