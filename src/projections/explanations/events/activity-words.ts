@@ -207,6 +207,8 @@ function electionsText(item: ActivityItem & { readonly type: 'elections' }): str
       stores: nodeNames(stores.toSorted()),
       time: duration(gap.to - gap.from),
     });
+  if (count > 2 * regions.length)
+    return t('Leaders came and went in {count, number} elections.', { count });
   if (regions.length > 1)
     return t('{stores} took over {count, number} Regions.', {
       stores: nodeNames(stores.toSorted()),

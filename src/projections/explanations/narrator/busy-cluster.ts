@@ -3,13 +3,15 @@
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
-import { SECOND, type Micros } from '../../../tikv/ids.ts';
+import { SECOND, type Micros, type NodeId } from '../../../tikv/ids.ts';
 import { newestItem } from '../../state/activity.ts';
-import { capital, counted, shown } from '../../state/format.ts';
+import { capital, counted, nodeName, shown } from '../../state/format.ts';
+import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { OperatorState } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
-import { isPaused } from '../../topics/cluster/selectors.ts';
+import { isPaused, replicasOf } from '../../topics/cluster/selectors.ts';
+import { needsSnapshot } from '../../topics/raft/entry-state.ts';
 import type { Requests } from '../../topics/requests/requests.ts';
 import { missingVoterSentence } from '../../topics/status/outage-words.ts';
 import { fitHeadline, narrateItem } from './activity-narration.ts';
@@ -75,10 +77,14 @@ function narrateNews(world: World, at: Micros): Narration | null {
   return item ? narrateItem(world, item) : null;
 }
 
-function firstConflict(world: World, at: Micros, { since }: Requests): Narration | null {
-  const [loser] = world.transactions.list
+/** Returns the transfers of these Requests that have lost a conflict, in the order in which they did. */
+const losersOf = ({ transactions }: World, { since }: Requests): TrackedTxn[] =>
+  transactions.list
     .filter((txn) => txn.conflict !== null && txn.begunAt >= since && isLoadOp(txn.lastOp))
     .toSorted((a, b) => a.conflict!.at - b.conflict!.at);
+
+function firstConflict(world: World, at: Micros, requests: Requests): Narration | null {
+  const [loser] = losersOf(world, requests);
   if (!loser?.conflict || at >= loser.conflict.at + HEADLINE_TIME) return null;
   const key = shown(loser.conflict.key);
   return narrating('load', 'rest', [{ type: 'conflict', startTs: loser.startTs }])(
@@ -131,12 +137,39 @@ function narrateStoresOut(world: World, requests: Requests): Narration | null {
   const status = narrateStatus(world);
   const hasAnswers = world.traffic.recent.slice(-3).some(({ times }) => times.length > 0);
   if (!hasAnswers || problemsOf(world).vacant.length > 0) return status;
+  const forecast = snapshotForecast(world, missing);
   const { what, then } = fitHeadline(
     paragraph([missingVoterSentence(world, missing), t('Requests go on.')]),
     t('Requests go on.'),
-    status.then,
+    paragraph([status.then, forecast?.sentence ?? null]),
   );
-  return withClaims({ ...status, what, then }, loadClaims(requests));
+  const claims = [...loadClaims(requests), ...(forecast?.claims ?? [])];
+  return withClaims({ ...status, what, then }, claims);
+}
+
+/** Says whether a store that is down could still catch up from the log. One that is only paused may have entries waiting. */
+function snapshotForecast(
+  world: World,
+  missing: readonly NodeId[],
+): { readonly sentence: string; readonly claims: readonly Claim[] } | null {
+  const replicas = mapRegions(world).flatMap(({ id, stores }) =>
+    replicasOf(world, id).filter(
+      ({ store }) =>
+        missing.includes(store) && stores.includes(store) && world.nodes[store]?.status === 'down',
+    ),
+  );
+  const outrun = replicas.find((replica) => needsSnapshot(world, replica));
+  if (outrun === undefined)
+    return replicas.length === 0
+      ? null
+      : { sentence: t('A store that misses too many entries will need a snapshot.'), claims: [] };
+  const { store, region } = outrun;
+  return {
+    sentence: t('{store} now needs a snapshot: a leader has dropped entries that it lacks.', {
+      store: nodeName(store),
+    }),
+    claims: [{ type: 'needs-snapshot', store, region }],
+  };
 }
 
 function narrateRequests(world: World, requests: Requests): Narration {
@@ -148,7 +181,10 @@ function narrateRequests(world: World, requests: Requests): Narration {
       outClaims(world, clients),
     )(missingVoterSentence(world, clients), t('A paused client sends no requests.'));
   const { what, then } = requestsWords(world, requests);
-  return narrating('load', 'rest', loadClaims(requests))(what, then);
+  // The latest conflict is the example that Why explains.
+  const examples = requests.choice === 'one-account' ? losersOf(world, requests).slice(-1) : [];
+  const conflicts = examples.map(({ startTs }): Claim => ({ type: 'conflict', startTs }));
+  return narrating('load', 'rest', [...loadClaims(requests), ...conflicts])(what, then);
 }
 
 function requestsWords(world: World, { choice, clients, load }: Requests): Wording {

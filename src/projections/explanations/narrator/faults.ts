@@ -200,12 +200,22 @@ export function narrateElections(world: World, issued: UserCommand | undefined):
       leaderNeededSentence(world),
       t('The first store whose election timer runs out will ask for votes.'),
     );
-  const { what, then } = lostLeaderWords(world, first.id, old);
-  return withClaims(narrateAs(what, then), [
-    ...outClaims(world, [old]),
-    { type: 'led', store: old, region: first.id },
-  ]);
+  const lost = missing.flatMap((store) => {
+    const region = vacantIds.find((id) => lastLeadership(world, id)?.store === store);
+    return region === undefined ? [] : ({ type: 'led', store, region } as const);
+  });
+  const stores = lost.map(({ store }) => store);
+  const { what, then } =
+    stores.length > 1 ? lostLeadersWords(world, stores) : lostLeaderWords(world, first.id, old);
+  return withClaims(narrateAs(what, then), [...outClaims(world, stores), ...lost]);
 }
+
+const lostLeadersWords = (world: World, stores: readonly NodeId[]): Wording =>
+  fitHeadline(
+    missingVoterSentence(world, stores),
+    t('Several stores are out.'),
+    t('Each Region that they led has to elect a new leader. Only those Regions have to wait.'),
+  );
 
 function lostLeaderWords(world: World, region: RegionId, old: NodeId): Wording {
   const isMany = hasManyRegions(world);

@@ -108,6 +108,8 @@ export type Claim = Readonly<
   | ({ type: 'caught-up'; at: Micros } & CatchUp)
   /** The replica has to catch up. `need` says how, once the leader has decided that. */
   | { type: 'behind'; store: NodeId; region: RegionId; need?: CatchUpNeed | undefined }
+  /** The leader has compacted its log past the end of this replica's. */
+  | { type: 'needs-snapshot'; store: NodeId; region: RegionId }
   /** The PD operator has finished its first `step` steps. */
   | { type: 'operator'; id: number; step: number }
   | { type: 'load'; client: NodeId }

@@ -144,5 +144,6 @@ test('endless split votes share one row of the story, so that the change and its
   expect(rows.filter((text) => text.includes('split the vote'))).toEqual([
     expect.stringMatching(/^Candidates split the vote \d\d+ times\.$/),
   ]);
+  expect(rows).toContainEqual(expect.stringMatching(/^Leaders came and went in \d+ elections\.$/));
   expect(rows.slice(0, 8)).toContain('You set the election timeout to 50 ms.');
 });

@@ -18,7 +18,7 @@ import {
   termSpans,
 } from '../../topics/cluster/selectors.ts';
 import { canServe } from '../../topics/cluster/store-status.ts';
-import { lastIndexOf } from '../../topics/raft/entry-state.ts';
+import { lastIndexOf, needsSnapshot } from '../../topics/raft/entry-state.ts';
 import { roleOf } from '../../topics/raft/replica-status.ts';
 import { roleLabel } from '../../topics/raft/replica-words.ts';
 import { LAG_ALARM_THRESHOLD } from '../../topics/status/alarms.ts';
@@ -116,9 +116,9 @@ function lossWords(world: World, { log: { removed } }: Replica, doomed?: string)
 }
 
 export function gapWordings(world: World, replica: Replica): string[] {
+  if (!needsSnapshot(world, replica)) return [];
   const next = lastIndexOf(world, replica) + 1;
-  const first = leaderOf(world, replica.region)?.log.firstIndex ?? 0;
-  if (next >= first) return [];
+  const first = leaderOf(world, replica.region)!.log.firstIndex;
   return [
     t('It needs entry {next}, but the leader’s log begins at {first}.', { next, first }),
     t('needs a snapshot'),

@@ -54,11 +54,14 @@ export const rateWords = (rate: number): string =>
 /** A smaller gap between the wanted and the done rate can come from where the measured seconds happen to begin. */
 const MEASURING_ERROR = 0.65;
 
+/** Whether this many requests per second are clearly fewer than Requests ask for. */
+export const fallsShort = (world: World, done: number): boolean =>
+  done < (requestsOf(world)?.rate ?? 0) - MEASURING_ERROR;
+
 /** Returns how many of the Requests get done per second, or null unless that is clearly less than what is asked for. */
 export function shortRate(world: World): number | null {
   const done = requestsDone(world);
-  const wanted = requestsOf(world)?.rate ?? 0;
-  return done !== null && done < wanted - MEASURING_ERROR ? done : null;
+  return done !== null && fallsShort(world, done) ? done : null;
 }
 
 export interface DemandOption {

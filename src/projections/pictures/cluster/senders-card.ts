@@ -34,7 +34,7 @@ export function sendingCaption({ kind, accounts = [] }: RequestsLoad, count: num
       );
     case 'one-account':
       return saying(
-        t('{count, plural, one {pays} other {all pay}} {account}', {
+        t('{count, plural, one {uses} other {all use}} {account}', {
           count,
           account: shown(accounts[0] ?? ''),
         }),

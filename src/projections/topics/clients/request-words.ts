@@ -146,7 +146,8 @@ const LOADS: Readonly<Record<Load['kind'], (load: Load) => string>> = {
   names: () => t('writes of people’s names'),
   keys: () => t('writes of new keys'),
   transfers: () => t('transfers between accounts'),
-  'one-account': ({ accounts = [] }) => t('transfers to {account}', { account: accounts[0] ?? '' }),
+  'one-account': ({ accounts = [] }) =>
+    t('transfers to and from {account}', { account: accounts[0] ?? '' }),
 };
 
 const LOAD_NAMES: Readonly<Record<Load['kind'], () => string>> = {

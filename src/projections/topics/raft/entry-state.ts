@@ -1,7 +1,7 @@
 // Determines a log entry's state on a replica (in memory, on disk, committed or applied) and looks up its content.
 
 import { entryAt } from '../../state/log-window.ts';
-import { isAlive, replicasOf } from '../cluster/selectors.ts';
+import { isAlive, leaderOf, replicasOf } from '../cluster/selectors.ts';
 import type { LogEntry, Replica } from '../../state/raft.ts';
 import type { StableWorld, World } from '../../state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
@@ -12,6 +12,10 @@ export type EntryState = 'missing' | 'memory' | 'disk' | 'committed' | 'applied'
 /** Returns a replica's last index. A store that is down has only what is on its disk. */
 export const lastIndexOf = (world: StableWorld, { store, log, disk }: Replica): number =>
   isAlive(world, store) ? log.lastIndex : Math.min(log.lastIndex, disk.lastIndex);
+
+/** Whether the Region's leader no longer has the entry that this replica needs next. */
+export const needsSnapshot = (world: World, replica: Replica): boolean =>
+  lastIndexOf(world, replica) + 1 < (leaderOf(world, replica.region)?.log.firstIndex ?? 0);
 
 export function entryState(world: World, replica: Replica, index: number): EntryState {
   if (!replica.initialized || index < 1) return 'missing';

@@ -71,7 +71,7 @@ export const requestsChoiceName = (kind: RequestsChoice): string => loadName({ k
 const HINTS: Readonly<Record<RequestsChoice, () => string>> = {
   keys: () => t('Write new keys, and later overwrite them. Regions fill up and split.'),
   transfers: () => t('Move money between accounts. Locks come and go, and the total stays.'),
-  'one-account': () => t('Pay the same account at the same time. Transfers conflict and retry.'),
+  'one-account': () => t('Move money to and from the same account. Transfers conflict and retry.'),
 };
 
 export const requestsChoiceHint = (choice: RequestsChoice): string => HINTS[choice]();

@@ -217,6 +217,10 @@ const LINE_CHECKS: Claims = [
       ),
   ],
   [
+    /^Leaders came and went in ([\d,]+) elections\.$/,
+    (facts, [count], at) => winsUntil(facts, at).length >= parseCount(count),
+  ],
+  [
     /^(.+) took over after /,
     (facts, [who], at) =>
       nodes(who).every((store) => winsUntil(facts, at).some((won) => won.node === store)),

@@ -78,6 +78,8 @@ class Evidence extends JournalFacts {
       this.#raise(event.index, 'saved', store, event.region);
     if (event.type === 'raftstore/peer-started')
       this.#raise(event.lastIndex, 'saved', store, event.region.id);
+    if (event.type === 'raftstore/log-compacted')
+      this.#raise(event.index, 'compacted', event.region);
     if (event.type === 'raft/committed') this.#raise(event.index, 'committed', store, event.region);
     if (event.type === 'raft/appended')
       this.#raise(event.entries.at(-1)?.index ?? 0, 'logged', event.region);
@@ -323,6 +325,10 @@ function holds(facts: Evidence, claim: Claim, now: number): boolean {
     case 'behind':
       // Why's oracle checks the need, which Why and the headline take from the same place.
       return claim.need === undefined || claim.need.at <= now;
+    case 'needs-snapshot':
+      return (
+        facts.highest('compacted', claim.region) > facts.highest('saved', claim.store, claim.region)
+      );
     case 'tie':
     case 'gap':
     case 'stranded':

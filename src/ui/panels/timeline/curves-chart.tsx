@@ -36,7 +36,7 @@ import {
   type CurveRows,
 } from './curves-model.ts';
 import { SecondPicker } from './second-picker.tsx';
-import { shortRate } from '../../../projections/pictures/cluster/demand.ts';
+import { fallsShort } from '../../../projections/pictures/cluster/demand.ts';
 import { requestsDone, typicalRequestTime } from '../../../projections/topics/traffic/loads.ts';
 
 export interface CurvesProps extends TimelineViewProps {
@@ -205,7 +205,7 @@ function CurrentValues({ rows, phone }: { rows: CurveRows; phone: boolean }): Re
   // At the low rates of Requests, one second says little, and the figure must match the one beside their slider.
   const rate = useModel(requestsDone) ?? last?.done ?? 0;
   const median = useModel(typicalRequestTime) ?? last?.median ?? null;
-  const isShort = useModel(shortRate) !== null;
+  const isShort = useModel((world) => fallsShort(world, rate), [rate]);
   const time = median === null ? '–' : duration(median);
   return (
     <dl className="curve-figures" data-large={rows.axis !== null || undefined}>

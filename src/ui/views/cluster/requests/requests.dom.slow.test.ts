@@ -30,9 +30,12 @@ test('one choice starts Requests, whose clients share a card, and the slider tur
   expect(rateOn(page)).toEqual(['5 a second']);
   expect(page.texts('.requests-done')).toEqual([expect.stringMatching(/^[\d.]+ get done$/)]);
   expect(attributes(page, '.senders button', 'data-node')).toEqual(['c2', 'c3', 'c4']);
-  expect(page.texts('.senders p')[0]).toMatch(/^all pay ann/);
+  expect(page.texts('.senders p')[0]).toMatch(/^all use ann/);
 
   await page.run('kill c3', 'wait 100ms');
+  // Right after a fault there is no average yet, and the last second's figure is still too low to be green.
+  expect(page.texts('.curve-figures dd')[0]).toMatch(/^[12] a second$/);
+  expect(page.texts('.curve-figures [data-done]')).toEqual([]);
   expect(attributes(page, '.senders button', 'data-node')).toEqual(['c2', 'c4']);
   await slideBy(page, '{Home}');
   await page.run('wait 100ms');
