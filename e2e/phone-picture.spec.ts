@@ -107,3 +107,16 @@ test.describe('by touch', () => {
     await expect(page.getByRole('heading', { name: /Entry 7/ })).toBeVisible();
   });
 });
+
+test('a notice with several buttons stays clear of the actions, although the screen has to scroll', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  await openStopped(page, '?bench&seed=7&host=one&storage=memory');
+  for (const line of ['wait 3s', 'requests transfers', 'wait 3s', 'tune region-size 12', 'wait 1s'])
+    await run(page, line);
+  await page.keyboard.press('ControlOrMeta+z');
+  const button = await noticeBar(page).getByRole('button', { name: 'Redo' }).boundingBox();
+  const actions = await page.getByRole('region', { name: 'Try' }).boundingBox();
+  expect(button!.y + button!.height).toBeLessThanOrEqual(actions!.y);
+});

@@ -85,3 +85,11 @@ test('with one account, Why explains the latest conflict', async () => {
   expect(reasonSentence(brief.reason)).toContain('having to start over (WriteConflict)');
   expect(cluster.problems).toEqual([]);
 });
+
+test('while a store is down, splits do not take the headline from it', async () => {
+  const cluster = await listener(3);
+  const heard = await hearFor(cluster, 12, 'requests transfers 5/s', 'try kill');
+  expect(cluster.lab.world.timeline.splits.length).toBeGreaterThan(1);
+  expect(heard.map(({ kind }) => kind)).not.toContain('split');
+  expect(cluster.problems).toEqual([]);
+});

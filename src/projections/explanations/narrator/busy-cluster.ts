@@ -97,12 +97,13 @@ function firstConflict(world: World, at: Micros, requests: Requests): Narration 
 }
 
 /**
- * Reports a fresh split. Under transfers, no key is new, so the headline has to say what filled the Region. With one
- * account, the conflicts are the subject, and splits are left to the story.
+ * Reports a fresh split. Under transfers, no key is new, so the headline has to say what filled the Region. Splits
+ * are left to the story while something else is the subject: one account's conflicts, or a store that is out.
  */
 function narrateGrowth(world: World, at: Micros, { load }: Requests): Narration | null {
   const split = freshSplit(world, at);
-  if (split === undefined || load.kind === 'one-account') return null;
+  if (split === undefined || load.kind === 'one-account' || missingStores(world).length > 0)
+    return null;
   const narration = narrateSplit(world, at, split);
   if (!split.isFull || load.accounts === undefined) return narration;
   const then = t(

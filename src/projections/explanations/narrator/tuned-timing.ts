@@ -124,9 +124,11 @@ function measuredWrite(world: World, change: TuneChange): TuneStory | null {
     .slice(0, size);
   const write = typicalOf(sample);
   if (write === undefined || sample.length < size) return null;
-  const before = typicalOf(
-    done.filter(({ endedAt, txn }) => endedAt <= change.at && txn === write.txn).slice(-size),
-  );
+  // A write that began before the previous fault or change may have been slow for another reason.
+  const since = world.timeline.faults.findLast(({ at }) => at < change.at)?.at ?? 0;
+  const isComparable = ({ startedAt, endedAt, txn }: DoneWrite): boolean =>
+    startedAt >= since && endedAt <= change.at && txn === write.txn;
+  const before = typicalOf(done.filter(isComparable).slice(-size));
   const claims = [tookClaim(write), tunedClaim(change), ...(before ? [tookClaim(before)] : [])];
   const narration = narrating(
     'tuned',

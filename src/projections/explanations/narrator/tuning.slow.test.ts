@@ -147,3 +147,12 @@ test('endless split votes share one row of the story, so that the change and its
   expect(rows).toContainEqual(expect.stringMatching(/^Leaders came and went in \d+ elections\.$/));
   expect(rows.slice(0, 8)).toContain('You set the election timeout to 50 ms.');
 });
+
+test('a write that waited through toppling leaders is not compared with those under a new delay', async () => {
+  const cluster = await listener(2);
+  await runAll(cluster.lab, ['requests transfers 3/s', 'wait 3s', 'tune delay 200ms']);
+  await runAll(cluster.lab, ['tune timeout 300ms', 'wait 8s', 'tune timeout 1s', 'wait 8s']);
+  const heard = await hearFor(cluster, 4, 'tune delay 30ms');
+  const { then } = heard.find(({ what }) => what.startsWith('A transfer now takes'))!;
+  expect(plainSpaces(then ?? '')).not.toMatch(/one took ([89]|\d\d)\.\d+ s/);
+});

@@ -40,8 +40,9 @@ export const clientCommands: WordsTable<ClientsCommand['type']> = {
   load: {
     line: ({ client, load }, { actor }) =>
       isRequestsLoad(load)
-        ? rich('<strong>{actor} turned the requests on</strong>: {load}', {
+        ? rich('<strong>{actor} set the requests to {choice}</strong>: {load}', {
             actor,
+            choice: loadName(load),
             load: loadWords(load),
           })
         : rich('<strong>{actor} started a load on {client}</strong>: {load}', {
