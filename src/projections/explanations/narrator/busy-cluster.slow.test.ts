@@ -1,18 +1,13 @@
 // Tests the headlines under Requests against the narration oracle.
 import { expect, test } from 'vitest';
 import { queryOf } from '../../../lab/explain/why-context.ts';
-import { listener, type NarrationListener } from '../../../testing/harness/drivers/listener.ts';
+import { hearFor, listener } from '../../../testing/harness/drivers/listener.ts';
 import { PAGE_SETTINGS } from '../../../tikv/config.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
 import { leaderOf } from '../../topics/cluster/selectors.ts';
 import { headlineSubject } from '../actions/headline-subject.ts';
 import { reasonSentence } from '../why/answer/summary.ts';
 import { why } from '../why/why.ts';
-
-const hearFor = ({ hear, lab }: NarrationListener, seconds: number, ...lines: string[]) => {
-  const end = lab.conductor.now + seconds * 1_000_000;
-  return hear(lines, ({ at }) => at >= end);
-};
 
 test('the headline reports splits and moves, and never slows down for them', async () => {
   const cluster = await listener(1);

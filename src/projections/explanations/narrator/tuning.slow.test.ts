@@ -5,6 +5,7 @@ import { printTry } from '../../../lab/commands/print-try-request.ts';
 import { queryOf } from '../../../lab/explain/why-context.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import {
+  hearFor,
   listener,
   narrationText,
   type NarrationListener,
@@ -18,11 +19,6 @@ import { reasonSentence } from '../why/answer/summary.ts';
 import { why } from '../why/why.ts';
 import { narrate } from './narrate.ts';
 import { narrateTraffic } from './traffic.ts';
-
-function hearFor({ hear, lab }: NarrationListener, seconds: number, ...lines: string[]) {
-  const end = lab.conductor.now + seconds * 1_000_000;
-  return hear(lines, ({ at }) => at >= end);
-}
 
 const headlines = (heard: readonly TimedNarration[]): string[] =>
   heard.map(({ what }) => plainSpaces(what)).filter((what, i, all) => what !== all[i - 1]);

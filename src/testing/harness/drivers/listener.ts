@@ -34,6 +34,16 @@ export interface NarrationListener {
   ) => Promise<TimedNarration[]>;
 }
 
+/** Runs the lines, and collects narrations until this many seconds have passed since the call. */
+export function hearFor(
+  { hear, lab }: NarrationListener,
+  seconds: number,
+  ...lines: string[]
+): Promise<TimedNarration[]> {
+  const end = lab.conductor.now + seconds * 1_000_000;
+  return hear(lines, ({ at }) => at >= end);
+}
+
 export const narrationText = (narration: TimedNarration | undefined): string =>
   `${narration?.what} / ${narration?.then}`;
 
