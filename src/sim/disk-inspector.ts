@@ -3,6 +3,7 @@
 // never touches the running cluster. (architecture.md#looking-inside-a-store)
 
 import { clonePlain, type Plain } from '../base/plain.ts';
+import { sizeOf } from '../base/size.ts';
 import type { DiskImage, DiskOp } from '../tikv/disk.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import { Conductor } from './conductor.ts';
@@ -12,6 +13,7 @@ import { MemoryDisk } from './memory-disk.ts';
 import { NodeLoop } from './node-loop.ts';
 import { planOf, type Recording } from './recording.ts';
 import { replayOn, replayOnTo, type Cut } from './replay.ts';
+import { spacingAfter } from './savepoint-spacing.ts';
 
 export interface InspectedDisk {
   /** The contents that would survive a power cut at this moment. */
@@ -29,6 +31,8 @@ export interface InspectorCheckpoint {
   readonly commands: number;
   readonly conductor: Plain;
   readonly disks: NonNullable<Recording['base']>;
+  /** The approximate size. */
+  readonly bytes: number;
 }
 
 export interface InspectorOptions {
@@ -38,9 +42,10 @@ export interface InspectorOptions {
   readonly onProgress?: () => Promise<void>;
 }
 
-/** The number of records between the inspector's own checkpoints, which keep replays short when stepping backward. */
+/** The fewest records between the inspector's own checkpoints, which keep replays short when stepping backward. */
 const CHECKPOINT_EVERY = 4000;
-const CHECKPOINTS_MAX = 12;
+/** Their total size. The newest is kept even if it is larger. */
+const CHECKPOINT_BYTES_MAX = 8 * 2 ** 20;
 
 class InspectedHosts implements Hosts {
   readonly disks: Map<NodeId, MemoryDisk>;
@@ -126,11 +131,10 @@ export class DiskInspector {
     if (copy !== null && !hasPassed(copy, cut) && copy.conductor.records >= (point?.records ?? 0))
       return copy;
     const hosts = new InspectedHosts(point?.disks ?? recording.base ?? []);
-    let savedAt = point?.records ?? 0;
+    let last = point ?? { records: 0, bytes: 0 };
     const betweenWindows = (conductor: Conductor): Promise<void> | null => {
-      if (conductor.records < savedAt + CHECKPOINT_EVERY) return null;
-      savedAt = conductor.records;
-      return this.#saveCheckpoint(conductor, hosts);
+      if (conductor.records < last.records + spacingAfter(last.bytes, CHECKPOINT_EVERY)) return null;
+      return this.#saveCheckpoint(conductor, hosts).then((saved) => void (last = saved));
     };
     const options = { ...planOf(recording), hosts, betweenWindows };
     if (point === undefined) return { hosts, conductor: await Conductor.start(options) };
@@ -141,15 +145,20 @@ export class DiskInspector {
     };
   }
 
-  async #saveCheckpoint(conductor: Conductor, hosts: InspectedHosts): Promise<void> {
-    const point: InspectorCheckpoint = {
+  async #saveCheckpoint(conductor: Conductor, hosts: InspectedHosts): Promise<InspectorCheckpoint> {
+    const contents = {
       at: conductor.now,
       records: conductor.records,
       commands: conductor.commands.length,
       conductor: clonePlain(await conductor.save()),
       disks: [...hosts.disks].map(([node, disk]) => [node, disk.load()] as const),
     };
-    this.#checkpoints = [...this.#checkpoints, point].slice(-CHECKPOINTS_MAX);
+    const point = { ...contents, bytes: sizeOf(contents) };
+    const points = [...this.#checkpoints, point];
+    const totalSize = (): number => points.reduce((sum, { bytes }) => sum + bytes, 0);
+    while (points.length > 1 && totalSize() > CHECKPOINT_BYTES_MAX) points.shift();
+    this.#checkpoints = points;
+    return point;
   }
 }
 

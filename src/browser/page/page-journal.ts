@@ -3,6 +3,7 @@
 
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { World } from '../../projections/state/world.ts';
+import { RecordBuffer, weightOf } from '../../sim/record-buffer.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { OLDER_PER_TYPE, RECORDS_KEPT, type RecordListener } from '../protocol/session-types.ts';
@@ -10,8 +11,8 @@ import { OLDER_PER_TYPE, RECORDS_KEPT, type RecordListener } from '../protocol/s
 export class PageJournal {
   readonly #listeners = new Set<RecordListener>();
   #start: World | null = null;
-  #records: JournalRecord[] = [];
-  readonly #older = new Map<string, readonly JournalRecord[]>();
+  #newest = new RecordBuffer();
+  readonly #older = new Map<string, RecordBuffer>();
   #reached: Micros = 0;
 
   /** The virtual time that the engine has reached. */
@@ -21,17 +22,17 @@ export class PageJournal {
 
   /** The buffered records, oldest first. */
   get kept(): readonly JournalRecord[] {
-    return this.#records;
+    return this.#newest.records;
   }
 
   /** The last few records of each type that came before the buffered ones, oldest first. */
   get older(): ReadonlyMap<string, readonly JournalRecord[]> {
-    return this.#older;
+    return new Map([...this.#older].map(([type, { records }]) => [type, records]));
   }
 
   reset(begin: World | null = null): void {
     this.#start = begin;
-    this.#records = [];
+    this.#newest = new RecordBuffer();
     this.#older.clear();
     this.#reached = begin?.at ?? 0;
     for (const listener of this.#listeners) listener.reset(this.#initialWorld());
@@ -39,9 +40,9 @@ export class PageJournal {
 
   /** Rewinds to the cluster state `begin`. Keeps the first `shared` records if the new history continues from them. */
   rewind(begin: World, shared: number): void {
-    const first = this.#records[0]?.n ?? Infinity;
+    const first = this.kept[0]?.n ?? Infinity;
     const continues = begin.records === shared && first < shared;
-    this.#records = continues ? this.#records.slice(0, shared - first) : [];
+    this.#newest = this.#newest.before(continues ? shared : 0);
     if (!continues) {
       this.#start = begin;
       this.#older.clear();
@@ -58,27 +59,30 @@ export class PageJournal {
   }
 
   append(batch: readonly JournalRecord[], reached: Micros): void {
-    for (const record of batch) this.#records.push(record);
-    // Trim in large chunks, because every removal from the front copies all the remaining records.
-    const excess = this.#records.length - RECORDS_KEPT;
-    if (excess > RECORDS_KEPT / 4) this.#dropOldest(excess);
+    // Trim first, so that listeners find the whole batch among the buffered records, however heavy it is.
+    const excess = this.#newest.weight - RECORDS_KEPT;
+    if (excess > RECORDS_KEPT / 8) this.#dropOldest(excess);
+    for (const record of batch) this.#newest.push(record, weightOf(record));
     this.#reached = reached;
     for (const listener of this.#listeners) listener.records(batch, reached);
   }
 
   /** Rare records, such as a kill, outlast the routine ones, because they may explain something much later. */
-  #dropOldest(count: number): void {
-    const dropped = Map.groupBy(this.#records.slice(0, count), ({ event }) => event.type);
-    for (const [type, records] of dropped)
-      this.#older.set(type, [...(this.#older.get(type) ?? []), ...records].slice(-OLDER_PER_TYPE));
-    this.#records = this.#records.slice(count);
+  #dropOldest(weight: number): void {
+    const dropped = Map.groupBy(this.#newest.drop(weight), ({ event }) => event.type);
+    for (const [type, records] of dropped) {
+      const older = this.#older.get(type) ?? new RecordBuffer();
+      for (const record of records.slice(-OLDER_PER_TYPE)) older.push(record, weightOf(record));
+      older.drop(older.weight - OLDER_PER_TYPE);
+      this.#older.set(type, older);
+    }
   }
 
   /** Sends the listener the buffered records, then each new batch. Returns a function that unsubscribes. */
   listen(listener: RecordListener): () => void {
     this.#listeners.add(listener);
     listener.reset(this.#initialWorld());
-    listener.records(this.#records.slice(-RECORDS_KEPT), this.#reached);
+    listener.records(this.kept.slice(-RECORDS_KEPT), this.#reached);
     return () => this.#listeners.delete(listener);
   }
 }

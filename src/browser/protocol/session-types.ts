@@ -276,9 +276,9 @@ export interface ClusterHistoryCalls {
   link(number: number): Promise<LinkMade>;
 }
 
-/** The page keeps at least this many of the newest records. */
+/** The page keeps the newest records up to this weight, of which an ordinary record has 1 (record-buffer.ts). */
 export const RECORDS_KEPT = 200_000;
-/** Of the records before those, it keeps this many of each type. */
+/** Of the records before those, it keeps this weight of each type. */
 export const OLDER_PER_TYPE = 200;
 
 /** The storage key of the recording that a cluster was originally opened from. */

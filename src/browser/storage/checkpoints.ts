@@ -3,7 +3,9 @@
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import type { Plain } from '../../base/plain.ts';
+import { sizeOf } from '../../base/size.ts';
 import type { Conductor } from '../../sim/conductor.ts';
+import { spacingAfter } from '../../sim/savepoint-spacing.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { DiskImage } from '../../tikv/node/node.ts';
 import type { StoredCluster } from './cluster-list.ts';
@@ -29,9 +31,16 @@ export interface Checkpoint {
   readonly disks: readonly (readonly [NodeId, DiskImage])[];
   /** The saved state of the `JournalReaders`. */
   readonly followers: unknown;
+  /** The approximate size of the three parts above. */
+  readonly bytes: number;
 }
 
-/** The most records between checkpoints, except in a long wait. A reload may replay this many with a cold JIT. */
+/** Completes a checkpoint's contents with their size. */
+export const withSize = <Contents extends Pick<Checkpoint, 'conductor' | 'disks' | 'followers'>>(
+  contents: Contents,
+): Contents & Pick<Checkpoint, 'bytes'> => ({ ...contents, bytes: sizeOf(contents) });
+
+/** The most records between a small cluster's checkpoints, except in a long wait. A reload may have to replay them. */
 export const CHECKPOINT_EVERY = 50_000;
 /**
  * At slow speeds, checkpoints are up to this many times more frequent, as long as they take at most `MAX_TIME_SHARE` of
@@ -61,9 +70,11 @@ const open = (
   });
 
 export interface CheckpointTiming {
-  /** The record count at the newest checkpoint, and the maximum number of records between two checkpoints. */
+  /** The record count at the newest checkpoint, and the maximum number of records between two small ones. */
   readonly last: number;
   readonly every: number;
+  /** The size of the newest checkpoint, if there is one. */
+  readonly bytes?: number | undefined;
   readonly wallMs: () => number;
 }
 
@@ -71,29 +82,34 @@ export interface CheckpointTiming {
 export class CheckpointSchedule {
   /** The record count at the last checkpoint that was taken or attempted. */
   #last: number;
+  /** The size of the last checkpoint that was taken. */
+  #bytes: number;
   readonly #timing: CheckpointTiming;
   /** The earliest wall-clock time for an extra checkpoint, chosen to keep their cost within `MAX_TIME_SHARE`. */
   #nextExtraMs: number;
 
   constructor(timing: CheckpointTiming) {
     this.#last = timing.last;
+    this.#bytes = timing.bytes ?? 0;
     this.#timing = timing;
     this.#nextExtraMs = timing.last > 0 ? timing.wallMs() + FIRST_AFTER_MS : 0;
   }
 
-  /** Calls `take` if a checkpoint is due, and otherwise returns null. Call this only between simulation steps. */
+  /** Calls `take`, which returns the size, if a checkpoint is due. Otherwise returns null. Call it only between steps. */
   note(
     conductor: Conductor,
-    take: (conductor: Conductor) => Promise<void>,
+    take: (conductor: Conductor) => Promise<number>,
     isLongWait = false,
   ): Promise<void> | null {
-    const { every, wallMs } = this.#timing;
+    const { wallMs } = this.#timing;
+    const every = spacingAfter(this.#bytes, this.#timing.every);
     const since = conductor.records - this.#last;
     if (since < (isLongWait ? every * LONG_WAIT_FACTOR : every / SLOW_PACE_FACTOR)) return null;
     const began = wallMs();
     if (since < every && began < this.#nextExtraMs) return null;
     this.#last = conductor.records;
-    return take(conductor).finally(() => {
+    return take(conductor).then((bytes) => {
+      this.#bytes = bytes;
       const ended = wallMs();
       this.#nextExtraMs = ended + (ended - began) / MAX_TIME_SHARE;
     });
@@ -134,8 +150,8 @@ export class Checkpoints {
   }
 
   /** Takes a checkpoint and ignores errors. Full storage or a dead node is reported by the next regular write anyway. */
-  readonly #tryToTake = (conductor: Conductor): Promise<void> =>
-    this.#take(conductor).catch(() => undefined);
+  readonly #tryToTake = (conductor: Conductor): Promise<number> =>
+    this.#take(conductor).catch(() => 0);
 
   async #images(conductor: Conductor): Promise<Checkpoint['disks']> {
     const { id, generation } = this.#cluster.entry;
@@ -146,28 +162,28 @@ export class Checkpoints {
     return (await Promise.all(images)).flat();
   }
 
-  async #take(conductor: Conductor): Promise<void> {
+  async #take(conductor: Conductor): Promise<number> {
     const { entry, session } = this.#cluster;
     const { commands, end } = conductor.recording();
     const disks = await new Promise<Checkpoint['disks'] | null>((resolve, reject) => {
       this.#stopReading = resolve;
       this.#images(conductor).then(resolve, reject);
     });
-    if (disks === null) return;
+    if (disks === null) return 0;
     const saved = await conductor.save();
     // Store the clock first, so that no stored checkpoint is ever ahead of the stored clock.
     if (end !== null) await session.clock(entry.generation, end);
     const database = await open(entry, true);
-    if (database === null) return;
+    if (database === null) return 0;
     try {
-      const checkpoint: Checkpoint = {
+      const checkpoint: Checkpoint = withSize({
         engine: this.#options.engine,
         records: conductor.records,
         commands: commands.length,
         conductor: saved,
         disks,
         followers: this.#readers.save(),
-      };
+      });
       this.#options.onTaken(conductor.now, checkpoint);
       const transaction = database.transaction(STORE, 'readwrite', { durability: 'relaxed' });
       const key: CheckpointKey = [conductor.now, conductor.records];
@@ -175,6 +191,7 @@ export class Checkpoints {
       const keys = await transaction.store.getAllKeys();
       for (const old of keys.slice(0, -MAX_STORED)) unwrap(transaction.store).delete(old);
       await transaction.done;
+      return checkpoint.bytes;
     } finally {
       database.close();
     }

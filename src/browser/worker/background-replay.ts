@@ -10,6 +10,7 @@ import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { planOf, type Recording } from '../../sim/recording.ts';
 import { replayBefore, type Cut } from '../../sim/replay.ts';
+import { spacingAfter } from '../../sim/savepoint-spacing.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { savepointHook, type ClusterEnv } from './live-cluster.ts';
 import type { ReadersState, Readers } from './readers.ts';
@@ -64,7 +65,7 @@ function restore(cluster: ReplayContext, live: LiveReaders, recording: Recording
   return { readers, hosts, start };
 }
 
-/** Limits for `prepare`, in records: the gap between savepoints, and the shortest and longest replay worth doing. */
+/** Limits for `prepare`, in records: the least gap between savepoints, and the shortest and longest replay worth doing. */
 const SAVEPOINT_GAP = 8000;
 const MIN_REPLAY = 100;
 const MAX_REPLAY = 300_000;
@@ -80,10 +81,11 @@ export async function prepare(cluster: ReplayContext, live: LiveReaders, cut: Cu
   const { savepoints } = readers;
   const conductor = await start({
     onRecords: (batch) => void readers.take(batch),
-    betweenWindows: (running) =>
-      running.records < (savepoints.newest?.records ?? 0) + SAVEPOINT_GAP
-        ? null
-        : savepoints.take(running, hosts, readers),
+    betweenWindows(running) {
+      const { records: last = 0, bytes = 0 } = savepoints.newest ?? {};
+      if (running.records < last + spacingAfter(bytes, SAVEPOINT_GAP)) return null;
+      return savepoints.take(running, hosts, readers).then(() => undefined);
+    },
   });
   await replayBefore(conductor, recording, cut.at, {});
   await savepoints.take(conductor, hosts, readers);

@@ -203,7 +203,7 @@ class HistoryMover {
         'challenge-forbids',
       );
     // Refuse if the page may have dropped old records, because it needs all of them to score the challenge.
-    if ((this.#cluster.running?.lab.conductor.records ?? 0) <= RECORDS_KEPT) return null;
+    if ((this.#cluster.running?.lab.journal.totalWeight ?? 0) <= RECORDS_KEPT) return null;
     return refuse(
       t('This attempt has run too long to change its past. Start the challenge again.'),
       'challenge-forbids',

@@ -523,6 +523,7 @@ class ConductorService {
     const { lab, underWay, judging } = running;
     const { violations } = judging;
     setAdvancing(running, true);
+    this.#cluster.outbox.setInFrame(true);
     try {
       const ended = await lab.serve(() => {
         if (this.#cluster.running !== running) return false;
@@ -542,6 +543,7 @@ class ConductorService {
       await this.#handleAdvanceError(running, error);
       return { ended: true };
     } finally {
+      this.#cluster.outbox.setInFrame(false);
       setAdvancing(running, false);
     }
   }

@@ -34,7 +34,7 @@ export interface ClusterEnv extends Pick<HostsOptions, 'locks' | 'spawn' | 'onDe
   /** Whether nodes may run together in this thread (host-placement.ts). */
   readonly mayGather: boolean;
   readonly dialect: Dialect;
-  /** Whether a heavy load is running. */
+  /** Whether a heavy load is running, or many Regions exchange heartbeats. */
   readonly isHeavy?: () => boolean;
   /** Source fingerprints: `build` covers all of Loom, and `engine` only the code whose state goes into checkpoints. */
   readonly build: string;
@@ -140,6 +140,7 @@ export function clusterParts(
   const checkpoints = new Checkpoints(databases, environment.followers, {
     last: checkpointRecords,
     every: environment.checkpointEvery,
+    bytes: environment.savepoints.newest?.bytes,
     wallMs,
     engine: environment.engine,
     imageOf: (disk) => log.imageOf(disk),
@@ -286,8 +287,8 @@ export async function startNew(
 export function savepointHook(hosts: MemoryHosts, environment: ClusterEnv, isEager = true) {
   const { savepoints, followers, checkpointEvery: every, wallMs } = environment;
   const last = (savepoints.newest?.records ?? 0) + (isEager ? 0 : every);
-  const schedule = new CheckpointSchedule({ last, every, wallMs });
-  const take = (conductor: Conductor): Promise<void> =>
+  const schedule = new CheckpointSchedule({ last, every, bytes: savepoints.newest?.bytes, wallMs });
+  const take = (conductor: Conductor): Promise<number> =>
     savepoints.take(conductor, hosts, followers);
   return (conductor: Conductor): Promise<void> | null => schedule.note(conductor, take);
 }

@@ -7,6 +7,8 @@ import type { Micros } from '../../tikv/ids.ts';
 import type { ConductorEvent } from '../protocol/protocol.ts';
 
 const BATCH_MS = 66;
+/** A frame's step counts as a long call only after this long, because the page may ask for a large step on purpose. */
+const LONG_FRAME_MS = 300;
 /** The maximum batch size, which keeps each message quick for the page to process. */
 const MAX_BATCH = 5000;
 /** The simulation pauses when this many records are unacknowledged. Otherwise gigabytes of them could pile up. */
@@ -21,6 +23,8 @@ export class RecordOutbox {
   #begunMs = 0;
   /** Whether the last batch was sent in the middle of a call. */
   #rushes = false;
+  /** The wall-clock time at which the current frame's step began, or null outside one. */
+  #frameBegunMs: number | null = null;
   /** Resolves once everything so far is stored. Returns null if it already is. */
   settle: () => Promise<void> | null = () => null;
   /** Resolves once everything that was flushed has been sent. Null if it already has. */
@@ -56,6 +60,11 @@ export class RecordOutbox {
     this.#post({ news: 'reset', begin, ...(shared !== undefined && { shared }) });
   }
 
+  /** Records that a frame's step has begun or ended. */
+  setInFrame(isInFrame: boolean): void {
+    this.#frameBegunMs = isInFrame ? this.#wallMs() : null;
+  }
+
   /** Handles the page's acknowledgment of `count` more records. */
   acknowledge(count: number): void {
     this.#hasAcknowledged = true;
@@ -74,10 +83,11 @@ export class RecordOutbox {
     const now = this.#wallMs();
     if (this.#batch.length === 0) this.#begunMs = now;
     for (const record of records) this.#batch.push(record);
-    const late = !waitsForEnd && now - this.#begunMs >= BATCH_MS;
+    const isLong = now - (this.#frameBegunMs ?? -Infinity) >= LONG_FRAME_MS;
+    const late = isLong && !waitsForEnd && now - this.#begunMs >= BATCH_MS;
     const last = this.#batch.at(-1);
     if (last === undefined || (!late && this.#batch.length < MAX_BATCH)) return;
-    this.#send(last.at, true);
+    this.#send(last.at, isLong);
   }
 
   /** Sends the pending records and the virtual time `reached`, unless the page already has both. */

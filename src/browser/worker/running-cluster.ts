@@ -4,6 +4,7 @@
 import { LabCore, type LinkProgress } from '../../lab/core/lab-core.ts';
 import { pageDialect } from '../../lab/dialects/meanings.ts';
 import { mismatchWords } from '../../projections/topics/commands/refusal-words.ts';
+import { isLarge } from '../../projections/topics/cluster/selectors.ts';
 import { isBusy } from '../../projections/topics/traffic/loads.ts';
 import type { RebaseResult } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -274,7 +275,7 @@ export class RunningCluster {
       dialect: lab.dialect,
       spawn: this.spawn,
       mayGather: this.mayGather,
-      isHeavy: () => isBusy(lab.world),
+      isHeavy: () => isBusy(lab.world) || isLarge(lab.world),
       savepoints,
       onRecords: (records) => {
         const violates = readers.take(records);

@@ -5,17 +5,22 @@ import { clonePlain } from '../../base/plain.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import type { Checkpoint, JournalReaders } from '../storage/checkpoints.ts';
-import { countRows } from '../storage/fill-disks.ts';
+import { withSize, type Checkpoint, type JournalReaders } from '../storage/checkpoints.ts';
 
 export interface Savepoint extends Omit<Checkpoint, 'engine'> {
   readonly at: Micros;
 }
 
-/** Savepoints are evicted once either limit is exceeded. The number of disk rows is a proxy for a savepoint's size. */
-const POINTS_MAX = 48;
-const ROWS_MAX = 1_000_000;
-const NEAR_POINTS = 4;
+/** The total size of a history's savepoints, and of those near the moment that the user is viewing. */
+export const SAVEPOINT_BYTES_MAX = 64 * 2 ** 20;
+const NEAR_BYTES_MAX = SAVEPOINT_BYTES_MAX / 4;
+/** A small savepoint counts as this large, because more of them would not shorten any wait noticeably. */
+const LEAST_BYTES = SAVEPOINT_BYTES_MAX / 48;
+/** The two newest, which cover the past that the page shows, the first and one in between stay whatever their size. */
+const POINTS_MIN = 4;
+
+const totalSize = (points: readonly Savepoint[]): number =>
+  points.reduce((sum, { bytes }) => sum + Math.max(bytes, LEAST_BYTES), 0);
 
 export class Savepoints {
   /** The savepoints, oldest first. They are immutable, so histories can share them. */
@@ -40,40 +45,43 @@ export class Savepoints {
 
   /** Keeps the newest savepoints from a background replay of this same history. */
   keepNear(replayed: Savepoints): void {
-    this.#near = replayed.#points.slice(-NEAR_POINTS);
+    const near = [...replayed.#points];
+    while (near.length > 1 && totalSize(near) > NEAR_BYTES_MAX) near.shift();
+    this.#near = near;
   }
 
   /** Adds a checkpoint. Its conductor state is cloned, because the running cluster may still be using it. */
-  add(at: Micros, { records, commands, disks, conductor, followers }: Omit<Savepoint, 'at'>): void {
+  add(at: Micros, checkpoint: Omit<Savepoint, 'at'>): void {
+    const { records, commands, disks, conductor, followers, bytes } = checkpoint;
     const points = this.#points;
     if (records <= (this.newest?.records ?? -1)) return;
-    points.push({ at, records, commands, disks, conductor: clonePlain(conductor), followers });
-    const isFull = (): boolean =>
-      points.length > POINTS_MAX || countRows(points.flatMap((point) => point.disks)) > ROWS_MAX;
-    while (points.length > 2 && isFull()) points.splice(this.#leastNeeded(), 1);
+    points.push({ at, records, commands, disks, conductor: clonePlain(conductor), followers, bytes });
+    while (points.length > POINTS_MIN && totalSize(points) > SAVEPOINT_BYTES_MAX) points.splice(this.#leastNeeded(), 1);
   }
 
   /**
    * Picks the savepoint to evict: the one that leaves the smallest gap relative to its age, since users mostly go back
-   * only a short way. The first and last are never picked.
+   * only a short way. The first and the last two are never picked.
    */
   #leastNeeded(): number {
     const records = this.#points.map((point) => point.records);
     const newest = records.at(-1)!;
     const gaps = records
-      .slice(0, -2)
+      .slice(0, -3)
       .map((before, i) => (records[i + 2]! - before) / Math.sqrt(newest - before));
     return gaps.indexOf(Math.min(...gaps)) + 1;
   }
 
-  /** Takes a savepoint of a cluster whose disks are in memory. Call this only between simulation steps. */
-  async take(conductor: Conductor, hosts: MemoryHosts, followers: JournalReaders): Promise<void> {
-    this.add(conductor.now, {
+  /** Takes a savepoint of a cluster whose disks are in memory, and returns its size. Call this only between steps. */
+  async take(conductor: Conductor, hosts: MemoryHosts, followers: JournalReaders): Promise<number> {
+    const point = withSize({
       records: conductor.records,
       commands: conductor.commands.length,
       conductor: await conductor.save(),
       disks: hosts.images(),
       followers: followers.save(),
     });
+    this.add(conductor.now, point);
+    return point.bytes;
   }
 }

@@ -4,11 +4,12 @@
 import { isTrue } from '../../base/expression-interpreter.ts';
 import type { PredicateArg, Value } from '../../base/expression.ts';
 import { countWhile } from '../../base/sorted.ts';
+import { RecordBuffer, weightOf } from '../../sim/record-buffer.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 
-/** The number of consecutive recent records to retain. */
+/** The weight of the consecutive recent records to retain. An ordinary record weighs 1. */
 const KEPT = 50_000;
-/** The combined limit for the per-type lists. The longest list is trimmed first, so rare types are retained longer. */
+/** The combined weight of the per-type lists. The heaviest list is trimmed first, so rare types are retained longer. */
 export const KEPT_BY_TYPE = 150_000;
 
 /** A journal record as exposed to conditions: the event's fields, plus its number `n`, time `t` (ms) and `node`. */
@@ -17,8 +18,7 @@ export type EventView = { readonly [field: string]: Value };
 interface TypeRecords {
   /** The total count, including discarded records. */
   total: number;
-  /** The retained records, oldest first. */
-  readonly kept: JournalRecord[];
+  readonly kept: RecordBuffer;
 }
 
 /** A predicate's cached result for the first `seen` records of one event type. */
@@ -36,69 +36,73 @@ export interface Matches {
 }
 
 export class JournalTail {
-  #newest: JournalRecord[] = [];
+  #newest = new RecordBuffer();
   readonly #byType = new Map<string, TypeRecords>();
   /** Cached predicate results, keyed by the predicate's syntax tree node and then by event type. */
   #scans = new WeakMap<object, Map<string, Scan>>();
   #total = 0;
+  #totalWeight = 0;
   #keptByType = 0;
   #completeFrom = 0;
 
   /** Returns the record counts, overall and per type. */
   save() {
     const totals = [...this.#byType].map(([type, { total }]) => [type, total] as const);
-    return { total: this.#total, totals };
+    return { total: this.#total, totalWeight: this.#totalWeight, totals };
   }
 
   /** Restores the counts, but not the records, into an empty `JournalTail`. */
-  load({ total, totals }: ReturnType<JournalTail['save']>): void {
+  load({ total, totalWeight, totals }: ReturnType<JournalTail['save']>): void {
     this.#total = total;
+    this.#totalWeight = totalWeight;
     this.#completeFrom = total;
-    for (const [type, ofType] of totals) this.#byType.set(type, { total: ofType, kept: [] });
+    for (const [type, ofType] of totals) this.#byType.set(type, { total: ofType, kept: new RecordBuffer() });
   }
 
   /** Refills the records after `load`, by copying whatever another `JournalTail` of the same journal still retains. */
   recall(other: JournalTail): void {
-    const isEarlier = ({ n }: JournalRecord): boolean => n < this.#total;
-    const before = (records: readonly JournalRecord[]): JournalRecord[] =>
-      records.slice(0, countWhile(records, isEarlier));
-    this.#newest = before(other.#newest);
+    this.#newest = other.#newest.before(this.#total);
     this.#completeFrom = Math.min(this.#total, other.#completeFrom);
     for (const [type, { total }] of this.#byType) {
-      const kept = before(other.ofType(type));
+      const kept = other.#byType.get(type)?.kept.before(this.#total) ?? new RecordBuffer();
       this.#byType.set(type, { total, kept });
-      this.#keptByType += kept.length;
+      this.#keptByType += kept.weight;
     }
   }
 
   clear(): void {
-    this.#newest = [];
+    this.#newest = new RecordBuffer();
     this.#byType.clear();
     this.#scans = new WeakMap();
     this.#total = 0;
+    this.#totalWeight = 0;
     this.#keptByType = 0;
     this.#completeFrom = 0;
   }
 
   take(record: JournalRecord): void {
     this.#total = record.n + 1;
-    this.#newest.push(record);
-    // Trim in batches, because each removal from the front shifts all the remaining records.
-    if (this.#newest.length > KEPT * 1.25) this.#newest.splice(0, this.#newest.length - KEPT);
+    const weight = weightOf(record);
+    this.#totalWeight += weight;
+    this.#newest.push(record, weight);
+    if (this.#newest.weight > KEPT * 1.25) this.#newest.drop(this.#newest.weight - KEPT);
     const { type } = record.event;
     let ofType = this.#byType.get(type);
-    if (ofType === undefined) this.#byType.set(type, (ofType = { total: 0, kept: [] }));
+    if (ofType === undefined)
+      this.#byType.set(type, (ofType = { total: 0, kept: new RecordBuffer() }));
     ofType.total += 1;
-    ofType.kept.push(record);
-    if (++this.#keptByType > KEPT_BY_TYPE) this.#shortenLongest();
+    ofType.kept.push(record, weight);
+    this.#keptByType += weight;
+    while (this.#keptByType > KEPT_BY_TYPE) this.#shortenHeaviest();
   }
 
-  #shortenLongest(): void {
+  #shortenHeaviest(): void {
     const { kept } = [...this.#byType.values()].reduce((a, b) =>
-      b.kept.length > a.kept.length ? b : a,
+      b.kept.weight > a.kept.weight ? b : a,
     );
-    const dropped = kept.splice(0, Math.ceil(kept.length / 5));
-    this.#keptByType -= dropped.length;
+    const before = kept.weight;
+    const dropped = kept.drop(Math.ceil(before / 5));
+    this.#keptByType -= before - kept.weight;
     this.#completeFrom = Math.max(this.#completeFrom, (dropped.at(-1)?.n ?? -1) + 1);
   }
 
@@ -112,30 +116,35 @@ export class JournalTail {
     return this.#total;
   }
 
+  /** The weight of all records, including discarded ones. */
+  get totalWeight(): number {
+    return this.#totalWeight;
+  }
+
   types(): string[] {
     return [...this.#byType.keys()];
   }
 
   /** Returns the retained records from number `n` onward. */
   since(n: number): readonly JournalRecord[] {
-    return this.#newest.slice(Math.max(0, n - this.first));
+    return this.#newest.records.slice(Math.max(0, n - this.first));
   }
 
   /** The number of the oldest record that `since` can return. */
   get first(): number {
-    return this.#newest[0]?.n ?? this.#total;
+    return this.#newest.records[0]?.n ?? this.#total;
   }
 
   /** Returns the retained records of a type, oldest first. */
   ofType(type: string): readonly JournalRecord[] {
-    return this.#byType.get(type)?.kept ?? [];
+    return this.#byType.get(type)?.kept.records ?? [];
   }
 
   numbered(n: number): JournalRecord | null {
-    const recent = this.#newest[n - this.first];
+    const recent = this.#newest.records[n - this.first];
     if (recent !== undefined) return recent;
     for (const { kept } of this.#byType.values()) {
-      const found = kept[countWhile(kept, (record) => record.n < n)];
+      const found = kept.records[countWhile(kept.records, (record) => record.n < n)];
       if (found?.n === n) return found;
     }
     return null;
@@ -145,15 +154,16 @@ export class JournalTail {
   matches(type: string, predicate: PredicateArg | null): Matches {
     const ofType = this.#byType.get(type);
     if (ofType === undefined) return { count: 0, first: null, last: null };
+    const { records } = ofType.kept;
     if (predicate === null)
       return {
         count: ofType.total,
-        first: viewOf(ofType.kept[0]),
-        last: viewOf(ofType.kept.at(-1)),
+        first: viewOf(records[0]),
+        last: viewOf(records.at(-1)),
       };
     const scan = predicate.closed ? this.#scanOf(predicate, type) : newScan();
-    const firstUnscanned = Math.max(0, ofType.kept.length - (ofType.total - scan.seen));
-    for (const record of ofType.kept.slice(firstUnscanned)) {
+    const firstUnscanned = Math.max(0, records.length - (ofType.total - scan.seen));
+    for (const record of records.slice(firstUnscanned)) {
       const view = viewOf(record);
       if (!isTrue(predicate.closed ? predicate.testAlone(view) : predicate.test(view))) continue;
       scan.count += 1;

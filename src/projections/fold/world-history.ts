@@ -6,11 +6,14 @@ import { assert, must } from '../../base/assert.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { foldRecord } from './fold.ts';
+import { regionCount } from '../topics/cluster/selectors.ts';
 import { keepWorld } from '../state/copy-on-write.ts';
 import { newWorld, type World } from '../state/world.ts';
 
-/** The number of records between keyframes. Replaying this many takes a few milliseconds. */
+/** The fewest records between keyframes. Replaying this many takes a few milliseconds. */
 const SPACING = 1500;
+/** A keyframe ends up with its own copy of every replica, so a large cluster's keyframes are farther apart. */
+const SPACING_PER_REGION = 30;
 
 /** Consecutive journal records. The oldest may have been dropped, so the first is not always record 0. */
 export type RetainedRecords = readonly JournalRecord[];
@@ -18,6 +21,7 @@ export type RetainedRecords = readonly JournalRecord[];
 export class WorldHistory {
   /** Saved copies of the world, oldest first. Callers only ever get copies of these. */
   #keyframes: World[] = [];
+  #spacing = SPACING;
 
   /** Starts a new history, either from its first record or from the world `begin`. */
   reset(begin: World | null = null): void {
@@ -33,8 +37,10 @@ export class WorldHistory {
 
   /** Saves a keyframe if one is due. Call this after applying records to the newest world. */
   note(world: World): void {
-    if (world.records >= (this.#keyframes.at(-1)?.records ?? 0) + SPACING)
-      this.#keyframes.push(keepWorld(world));
+    const last = this.#keyframes.at(-1);
+    if (world.records < (last === undefined ? SPACING : last.records + this.#spacing)) return;
+    this.#keyframes.push(keepWorld(world));
+    this.#spacing = Math.max(SPACING, SPACING_PER_REGION * regionCount(world));
   }
 
   /** The earliest moment that can be shown, as a record count and a time, or null if there is none. */

@@ -4,6 +4,7 @@
 import { memo, useEffect, useEffectEvent, useState } from 'react';
 import { visibleTransactions } from '../../projections/topics/transactions/visible-txns.ts';
 import type { World } from '../../projections/state/world.ts';
+import { isLarge } from '../../projections/topics/cluster/selectors.ts';
 import { isBackground, isHeartbeat } from '../../projections/topics/network/message-kind.ts';
 import { pendingLossWords } from '../../projections/topics/network/loss-words.ts';
 import { nodeName } from '../../projections/state/format.ts';
@@ -70,7 +71,8 @@ function inFlight(world: World, now: Micros): string[] {
 }
 
 export const Spoken = memo(function Spoken() {
-  const description = useSampledModel(describeCluster, useIsBusy());
+  const isBusy = useIsBusy();
+  const description = useSampledModel(describeCluster, useModel(isLarge) || isBusy);
   const isInScene = useInScene();
   const userActs = useIsUserActing();
   // The start screen, presentations and lesson scripts show text of their own, so no headline is announced there.

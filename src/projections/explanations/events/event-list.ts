@@ -163,17 +163,32 @@ function listHeartbeat(list: EventList, world: World, record: JournalRecord): vo
   beats.count += 1;
   if (event.arrivesAt === null && event.lostAt !== null) beats.lost += 1;
   if (isSlow(world, linkKey(event.from, event.to))) beats.late += 1;
-  const line = lineOf(record, {
+  const last = list.beats === null ? undefined : list.lines.at(-1);
+  const line = heartbeatsLine(last?.n ?? record.n, record, { ...beats });
+  if (last === undefined) push(list, line);
+  else list.lines[list.lines.length - 1] = line;
+  list.beats = beats;
+}
+
+/** The next heartbeat replaces this line, usually before anyone has read it. So it is worded only on demand. */
+function heartbeatsLine(n: number, newest: JournalRecord, beats: HeartbeatCounts): ListLine {
+  let parts: TextPart[] | undefined;
+  return {
+    n,
+    lastN: newest.n,
+    at: newest.at,
     glyph: 'heartbeats',
     family: 'replication',
+    get parts() {
+      return (parts ??= beatsParts(beats));
+    },
     nodes: [],
-    parts: beatsParts(beats),
-  });
-  const last = list.lines.at(-1);
-  if (list.beats !== null && last !== undefined)
-    list.lines[list.lines.length - 1] = { ...line, n: last.n };
-  else push(list, line);
-  list.beats = beats;
+    region: null,
+    namesRegion: false,
+    index: null,
+    op: null,
+    act: null,
+  };
 }
 
 function beatsParts({ count, lost, late }: HeartbeatCounts): TextPart[] {

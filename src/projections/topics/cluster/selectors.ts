@@ -30,8 +30,13 @@ export const storesOf = (world: StableWorld): NodeId[] =>
     .filter((node) => node.kind === 'store')
     .map((node) => node.id);
 
+export const regionCount = ({ regions }: StableWorld): number => Object.keys(regions).length;
+
 /** Checks whether the cluster has several Regions, in which case text has to say which one it means. */
-export const hasManyRegions = ({ regions }: World): boolean => Object.keys(regions).length > 1;
+export const hasManyRegions = (world: World): boolean => regionCount(world) > 1;
+
+/** Checks whether the cluster has too many Regions for a picture to show each one's cards and messages. */
+export const isLarge = (world: StableWorld): boolean => regionCount(world) > 16;
 
 /** Checks whether a node has power. A paused node counts as alive. */
 export function isAlive(world: StableWorld, node: NodeId): boolean {

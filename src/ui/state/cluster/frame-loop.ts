@@ -10,7 +10,7 @@ import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { reportFailure, useViewer } from '../selection/viewer-store.ts';
-import { isTooFast, idleDelayMs } from './idle-delay.ts';
+import { BATCH_MS, isTooFast, idleDelayMs } from './idle-delay.ts';
 import type { WorldSource } from './world-source.ts';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 
@@ -35,9 +35,6 @@ const IDLE_AFTER_MS = 500;
 const QUIET_EVERY_MS = 230;
 /** They are drawn sooner once this much virtual time has passed, as when auto pace hurries. */
 const QUIET_STEP: Micros = 30_000;
-
-/** The length of one batch in real time. Keep it short, because a user's command has to wait for the current batch. */
-const BATCH_MS = 200;
 
 const listeners = new Set<FrameListener>();
 /** For each running loop, the function that requests its next frame. */
@@ -107,6 +104,8 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   let changedAt = 0;
   let advancedAt = 0;
   let answeredAt = 0;
+  /** The real time for which virtual time has stood still, because a command ended a sleep. */
+  let skippedMs = 0;
   let isFrameRequested = false;
   let cancelIdleTimer: Cancel | undefined;
   let cancelBatch: Cancel | undefined;
@@ -150,12 +149,18 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   const advance = (wallMs: number, sleptMs: number): void => {
     advancedAt = wallMs;
     try {
-      session.frame(wallMs, sleptMs);
+      session.frame(wallMs - skippedMs, sleptMs);
     } catch (error) {
       reportFailure(error);
     }
   };
   const onRecords = (batch: readonly JournalRecord[], reached: Micros): void => {
+    // Do not make up for the time slept so far, or the command's first messages would come and go in one step.
+    if (idling && batch.some(({ event }) => event.type === 'command/given')) {
+      const wallMs = wallClock.now();
+      skippedMs += wallMs - advancedAt;
+      advancedAt = wallMs;
+    }
     wake();
     if (isFrameRequested) return;
     answeredAt = wallClock.now();

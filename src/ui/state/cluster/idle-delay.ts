@@ -5,7 +5,7 @@ import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { isRoutine } from '../../../projections/pictures/cluster/message-style.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { leaderOf } from '../../../projections/topics/cluster/selectors.ts';
+import { hasLoad, isLarge, leaderOf } from '../../../projections/topics/cluster/selectors.ts';
 import { requestsOf } from '../../../projections/topics/requests/requests.ts';
 import { isBusy } from '../../../projections/topics/traffic/loads.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -18,25 +18,36 @@ const LONGEST_MS = 300;
 /** The maximum virtual time per sleep, so that a message sent during one is still visible for most of its path. */
 const UNSEEN_MAX: Micros = 10_000;
 
-/** Under Requests, most cards change at every step, so the steps are as far apart as a heavy load's batches. */
-const REQUESTS_MS = 200;
+/** The real time between steps that change most cards. Keep it short, because a command has to wait for the step. */
+export const BATCH_MS = 200;
+
+const hasAllLeaders = (world: World): boolean =>
+  Object.values(world.regions).every(({ region }) => leaderOf(world, region.id) !== null);
 
 /**
  * Whether Requests are running and no election is due. Their own messages are at most dots, which need no frames, and
  * any other message asks for frames once it is drawn.
  */
 const hasSteadyRequests = (world: World): boolean =>
-  requestsOf(world) !== null &&
-  Object.values(world.regions).every(({ region }) => leaderOf(world, region.id) !== null);
+  requestsOf(world) !== null && hasAllLeaders(world);
+
+/**
+ * Whether nothing needs frames at a speed at which no heartbeat is drawn. A large cluster always has some message in
+ * flight, but draws only those of its open columns, and these ask for frames themselves.
+ */
+const isQuiet = (world: World): boolean =>
+  !hasLoad(world) && (isLarge(world) || (world.flights.every(isRoutine) && hasAllLeaders(world)));
 
 /** The delay in real milliseconds, or 0 if every frame is needed. */
 export function idleDelayMs(session: Session, { live, looking }: WorldSource): number {
   const { speed, playground, hasTempo } = session.state();
   if (!session.runsByItself()) return 0;
-  // Never sleep at higher speeds or when a playground server drives the clock, as a message could come and go unseen.
-  if (speed === 'max' || speed > FOLLOWED_MAX || playground !== null) return 0;
+  // Never sleep when a playground server drives the clock, as a program's request could come and go unseen.
+  if (speed === 'max' || playground !== null) return 0;
   if (hasTempo || session.rushes() || looking !== null) return 0;
-  if (hasSteadyRequests(live)) return speed > OPENING_SPEED ? REQUESTS_MS : SHORTEST_MS;
+  if (speed > FOLLOWED_MAX) return isQuiet(live) ? BATCH_MS : 0;
+  if (hasSteadyRequests(live)) return speed > OPENING_SPEED ? BATCH_MS : SHORTEST_MS;
+  if (isLarge(live)) return BATCH_MS;
   if (!live.flights.every(isRoutine)) return 0;
   // Wake up when the next heartbeat arrives, so that its response starts moving on time.
   const next = live.flights

@@ -11,6 +11,7 @@ import {
 } from '../../../projections/pictures/cluster/stores-overview.ts';
 import { cardsOn, overviewOn } from '../../../projections/pictures/cluster/topics/topic.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { isLarge } from '../../../projections/topics/cluster/selectors.ts';
 import { requestsOf } from '../../../projections/topics/requests/requests.ts';
 import type { Size } from '../../components/use-size.ts';
 import { px } from '../../drawing/place.ts';
@@ -33,7 +34,7 @@ import { useIsBusy, useTraffic, type TrafficParts } from './use-traffic.ts';
 
 /** With many Regions or under Requests, the cards update at the side panels' slower rate instead of on every frame. */
 const changesOften = (world: World): boolean =>
-  Object.keys(world.regions).length > 16 || requestsOf(world) !== null;
+  isLarge(world) || requestsOf(world) !== null;
 
 export const ClusterPicture = memo(function ClusterPicture(
   props: PictureOptions & Size,
