@@ -190,7 +190,7 @@ export function RecoveryLanes({ model }: Pick<PictureProps, 'model'>) {
           { store: nodeName(behind.node) },
         )}
       </p>
-      <span>{t('Lost writes')}</span>
+      <span className="recovery-writes-label">{t('Lost writes')}</span>
       <div className="recovery-lane recovery-writes">
         {lost.map(({ key, value, confirmedAt }) => (
           <i
