@@ -133,7 +133,8 @@ export class DiskInspector {
     const hosts = new InspectedHosts(point?.disks ?? recording.base ?? []);
     let last = point ?? { records: 0, bytes: 0 };
     const betweenWindows = (conductor: Conductor): Promise<void> | null => {
-      if (conductor.records < last.records + spacingAfter(last.bytes, CHECKPOINT_EVERY)) return null;
+      if (conductor.records < last.records + spacingAfter(last.bytes, CHECKPOINT_EVERY))
+        return null;
       return this.#saveCheckpoint(conductor, hosts).then((saved) => void (last = saved));
     };
     const options = { ...planOf(recording), hosts, betweenWindows };

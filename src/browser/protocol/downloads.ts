@@ -27,7 +27,7 @@ const failed = new Set<string>();
 const waiting = new Set<() => void>();
 const listeners = new Set<Listener>();
 /** How new imports handle a failed download. Only `waits` pauses until the user retries. */
-let mode: 'waits' | 'once' | 'background' | 'startup' = 'waits';
+let mode: 'waits' | 'once' | 'startup' = 'waits';
 
 const notify: Listener = (event) => listeners.forEach((listener) => listener(event));
 
@@ -78,9 +78,6 @@ function inMode<Result>(chosen: typeof mode, load: () => Result): Result {
 /** Makes the imports in `load` reject with `NotLoaded` instead of waiting, for callers that show the failure themselves. */
 export const tryOnce = <Result>(load: () => Result): Result => inMode('once', load);
 
-/** Like `tryOnce`, for imports that nothing on the screen needs yet. They do not count as pending work. */
-export const inBackground = <Result>(load: () => Result): Result => inMode('background', load);
-
 /** Runs startup imports by the fastest path, without retries. At this stage the user can simply reload the page. */
 export const atStartup = <Result>(load: () => Result): Result => inMode('startup', load);
 
@@ -127,7 +124,7 @@ export async function importPart<Module>(
   const waits = mode === 'waits';
   const fetchesFirst = mode !== 'startup';
   const addresses = files.map((file) => new URL(file, importer).href);
-  const endWork = mode === 'background' ? null : beginWork('import');
+  const endWork = beginWork('import');
   try {
     await download(addresses, fetchesFirst);
     const module = await load().catch(async (error: unknown) => {
@@ -142,7 +139,7 @@ export async function importPart<Module>(
     await new Promise<void>((resume) => void stall(resume));
     return importPart(load, files, importer);
   } finally {
-    endWork?.();
+    endWork();
   }
 }
 

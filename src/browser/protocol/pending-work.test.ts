@@ -1,6 +1,6 @@
 // Tests the tracking of pending work, which end-to-end tests use to wait until the page is idle.
 import { expect, onTestFinished, test } from 'vitest';
-import { importPart, inBackground } from './downloads.ts';
+import { importPart } from './downloads.ts';
 import { asWork, pendingWork } from './pending-work.ts';
 import { connect, serve } from './rpc.ts';
 
@@ -11,10 +11,9 @@ test('failed work is no longer pending', async () => {
   expect(pendingWork()).not.toContain('doomed');
 });
 
-test('an import is pending work, unless it runs in the background', async () => {
+test('an import is pending work', async () => {
   const load = () => importPart(async () => pendingWork().includes('import'));
   expect(await load()).toBe(true);
-  expect(await inBackground(load)).toBe(false);
 });
 
 test.each(['fail', 'abandon'] as const)(

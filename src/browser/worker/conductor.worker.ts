@@ -8,21 +8,26 @@ import { browserLocks } from '../storage/locks.ts';
 import { receiveLanguage } from '../protocol/languages.ts';
 import { reportDownloads } from '../protocol/worker-downloads.ts';
 
-// The page uses this lock to detect that the thread is alive.
-// Untranslated: it names a lock.
-const greeting: ConductorGreeting = {
-  alive: `loom conductor ${crypto.getRandomValues(new Uint32Array(2)).join(' ')}`,
-};
-await browserLocks()
-  .hold(greeting.alive)
-  .catch(() => undefined);
-self.postMessage(greeting);
-reportDownloads(self);
+async function start(): Promise<void> {
+  // The page uses this lock to detect that the thread is alive.
+  // Untranslated: it names a lock.
+  const greeting: ConductorGreeting = {
+    alive: `loom conductor ${crypto.getRandomValues(new Uint32Array(2)).join(' ')}`,
+  };
+  await browserLocks()
+    .hold(greeting.alive)
+    .catch(() => undefined);
+  self.postMessage(greeting);
+  reportDownloads(self);
 
-serveConductor(self, {
-  loom: __VERSION__,
-  build: __BUILD_ID__,
-  engine: __ENGINE_ID__,
-  spawn: typeof Worker === 'function' ? startNodeWorker : null,
-  languageArriving: receiveLanguage(self),
-});
+  serveConductor(self, {
+    loom: __VERSION__,
+    build: __BUILD_ID__,
+    engine: __ENGINE_ID__,
+    spawn: typeof Worker === 'function' ? startNodeWorker : null,
+    languageArriving: receiveLanguage(self),
+  });
+}
+
+// Do not use a top-level `await`. One anywhere in the page stops the bundler from merging small files.
+start().catch(reportError);

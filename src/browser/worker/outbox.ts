@@ -11,6 +11,8 @@ const BATCH_MS = 66;
 const LONG_FRAME_MS = 300;
 /** The maximum batch size, which keeps each message quick for the page to process. */
 const MAX_BATCH = 5000;
+/** The page draws after every batch, so one frame's step stays in one batch, even in the largest cluster. */
+const MAX_FRAME_BATCH = 20_000;
 /** The simulation pauses when this many records are unacknowledged. Otherwise gigabytes of them could pile up. */
 const UNREAD_MAX = 40_000;
 
@@ -86,7 +88,8 @@ export class RecordOutbox {
     const isLong = now - (this.#frameBegunMs ?? -Infinity) >= LONG_FRAME_MS;
     const late = isLong && !waitsForEnd && now - this.#begunMs >= BATCH_MS;
     const last = this.#batch.at(-1);
-    if (last === undefined || (!late && this.#batch.length < MAX_BATCH)) return;
+    const isFull = this.#batch.length >= (isLong ? MAX_BATCH : MAX_FRAME_BATCH);
+    if (last === undefined || (!late && !isFull)) return;
     this.#send(last.at, isLong);
   }
 

@@ -55,8 +55,17 @@ export class Savepoints {
     const { records, commands, disks, conductor, followers, bytes } = checkpoint;
     const points = this.#points;
     if (records <= (this.newest?.records ?? -1)) return;
-    points.push({ at, records, commands, disks, conductor: clonePlain(conductor), followers, bytes });
-    while (points.length > POINTS_MIN && totalSize(points) > SAVEPOINT_BYTES_MAX) points.splice(this.#leastNeeded(), 1);
+    points.push({
+      at,
+      records,
+      commands,
+      disks,
+      conductor: clonePlain(conductor),
+      followers,
+      bytes,
+    });
+    while (points.length > POINTS_MIN && totalSize(points) > SAVEPOINT_BYTES_MAX)
+      points.splice(this.#leastNeeded(), 1);
   }
 
   /**

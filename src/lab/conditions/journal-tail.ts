@@ -56,7 +56,8 @@ export class JournalTail {
     this.#total = total;
     this.#totalWeight = totalWeight;
     this.#completeFrom = total;
-    for (const [type, ofType] of totals) this.#byType.set(type, { total: ofType, kept: new RecordBuffer() });
+    for (const [type, ofType] of totals)
+      this.#byType.set(type, { total: ofType, kept: new RecordBuffer() });
   }
 
   /** Refills the records after `load`, by copying whatever another `JournalTail` of the same journal still retains. */

@@ -33,11 +33,7 @@ const ForOperators = lazily(() => import('../screens/course/for-operators.tsx'),
 const ForTeachers = lazily(() => import('../screens/teachers/for-teachers.tsx'), 'ForTeachers');
 const Bench = lazily(() => import('../screens/workbench/bench.tsx'), 'Bench');
 const ClassLinks = lazily(() => import('../screens/teachers/class-links.tsx'), 'ClassLinks');
-const LessonEditor = lazily(
-  () => import('../screens/authoring/lesson-editor.tsx'),
-  'LessonEditor',
-  { prefetch: false },
-);
+const LessonEditor = lazily(() => import('../screens/authoring/lesson-editor.tsx'), 'LessonEditor');
 const RunSheet = lazily(() => import('../screens/teachers/run-sheet.tsx'), 'RunSheet');
 const Handouts = lazily(() => import('../screens/handouts/handouts.tsx'), 'Handouts');
 const Assignments = lazily(() => import('../screens/gradebook/assignments.tsx'), 'Assignments');

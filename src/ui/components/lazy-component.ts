@@ -1,16 +1,14 @@
-// Lazily loads the components that the first screen does not need. Each is fetched when it is first shown, or earlier if
-// the page is idle, so that a later click finds it ready.
+// Lazily loads the components that the first screen does not need. Each is loaded when it is first shown, usually from
+// the offline copy. Running them all in advance would cost every visitor seconds of processor time.
 
 import { createElement, lazy, useState, type ComponentType, type ReactNode } from 'react';
 import {
   isStalled,
   NotLoaded,
-  inBackground,
   settledOrStalled,
   tryOnce,
 } from '../../browser/protocol/downloads.ts';
 
-const backgroundLoads: (() => Promise<unknown>)[] = [];
 const loadOf = new Map<unknown, () => Promise<unknown>>();
 
 let gate: Promise<unknown> = Promise.resolve();
@@ -38,21 +36,25 @@ export function forgetFailedParts(): void {
   for (const reset of resets.splice(0)) reset();
 }
 
-/** Registers a non-component module for prefetching, and returns `load` unchanged. */
-export function lazyModule<Module>(load: () => Promise<Module>): () => Promise<Module> {
-  backgroundLoads.push(load);
-  return load;
+const loadListeners = new Set<() => void>();
+
+/** Calls `listener` whenever a component has loaded, until the returned function is called. */
+export function onPartLoaded(listener: () => void): () => void {
+  loadListeners.add(listener);
+  return () => void loadListeners.delete(listener);
 }
 
 /** Lazily loads the component that a module exports as `name`. Render it inside a `Loading`. */
 export function lazily<Name extends string, Module extends Record<Name, unknown>>(
   load: () => Promise<Module>,
   name: Name,
-  { prefetch = true } = {},
 ): Module[Name] {
   let loaded: ComponentType | undefined;
-  const fetchPart = async () => (loaded = (await load())[name] as ComponentType);
-  if (prefetch) lazyModule(fetchPart);
+  const fetchPart = async (): Promise<ComponentType> => {
+    loaded = (await load())[name] as ComponentType;
+    for (const listener of loadListeners) listener();
+    return loaded;
+  };
   const newLazy = (): ComponentType =>
     lazy(async () => {
       try {
@@ -74,13 +76,8 @@ export function lazily<Name extends string, Module extends Record<Name, unknown>
   return LazyPart as Module[Name];
 }
 
-/** Fetches these components before the rest, so that they open without delay and miss no keystrokes. */
+/** Loads these components in advance, so that they open without delay and miss no keystrokes. */
 export function prefetch(...parts: readonly unknown[]): void {
   for (const [part, load] of loadOf)
     if (parts.includes(part)) afterFirstScreen(load).catch(() => undefined);
-}
-
-export async function fetchTheRest(): Promise<void> {
-  // Ignore failures here. A component is fetched again when it is shown, and reports the error then.
-  for (const load of backgroundLoads) await inBackground(load).catch(() => undefined);
 }

@@ -3,7 +3,7 @@
 
 import { Component, Suspense, useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { retryDownloads, stall } from '../../browser/protocol/downloads.ts';
-import { forgetFailedParts } from './lazy-component.ts';
+import { forgetFailedParts, onPartLoaded } from './lazy-component.ts';
 import { PartFailed, type PartSlot } from './part-failed.tsx';
 import { beginWork } from '../../browser/protocol/pending-work.ts';
 
@@ -41,9 +41,18 @@ function Stall(): null {
 /** A `failed` handler for a part that has no area of its own on screen. */
 export const reportInNotice = (): ReactNode => <Stall />;
 
-/** Counts as pending work while a Suspense fallback is mounted, since React may keep showing it after the import ends. */
-function Pending({ children }: { readonly children: ReactNode }): ReactNode {
+interface PendingProps {
+  readonly children: ReactNode;
+  readonly retry: () => void;
+}
+
+/**
+ * A Suspense fallback, which counts as pending work. It retries as soon as a part has loaded, because React by itself
+ * would show the fallback for at least 300 ms.
+ */
+function Pending({ children, retry }: PendingProps): ReactNode {
   useLayoutEffect(() => beginWork('part'), []);
+  useLayoutEffect(() => onPartLoaded(retry), [retry]);
   return children;
 }
 
@@ -72,6 +81,8 @@ export class Loading extends Component<Props, State> {
     this.setState({ caught: null });
   }
 
+  readonly #retry = (): void => this.forceUpdate();
+
   override render(): ReactNode {
     const { children, withScreen, whileLoading, failed, ...slot } = this.props;
     const { caught } = this.state;
@@ -79,7 +90,7 @@ export class Loading extends Component<Props, State> {
       return failed ? failed(caught.error) : <PartFailed {...slot} {...caught} retry={tryAgain} />;
     if (withScreen) return children;
     return (
-      <Suspense fallback={<Pending>{whileLoading ?? <span hidden />}</Pending>}>
+      <Suspense fallback={<Pending retry={this.#retry}>{whileLoading ?? <span hidden />}</Pending>}>
         {children}
       </Suspense>
     );

@@ -9,7 +9,6 @@ import {
 } from '../../browser/protocol/languages.ts';
 import { singleFile } from '../../browser/protocol/single-file.ts';
 import { onLanguageChange } from '../../language/translate.ts';
-import { fetchTheRest } from '../components/lazy-component.ts';
 import { ownFiles } from './updates.ts';
 import { download } from '../../browser/protocol/downloads.ts';
 import { wallClock } from '../clock/wall-clock.ts';
@@ -23,11 +22,6 @@ interface Offline {
 
 export const useOffline = create<Offline>()(() => ({ works: 'not-yet', isOffline: false }));
 
-/**
- * The delay before the remaining code runs, which keeps the first clicks fast. The files are downloaded immediately,
- * because a deployment may remove them.
- */
-const RUN_DELAY_MS = 3000;
 /** Without a service worker, how long to wait before loading all the remaining files. */
 const LOAD_ALL_DELAY_MS = 12_000;
 
@@ -36,21 +30,8 @@ export function cacheForOffline(): void {
     addEventListener(type, () => useOffline.setState({ isOffline: !navigator.onLine }));
   const isServed = import.meta.env.PROD && singleFile() === undefined;
   const isCached = isServed && isSecureContext ? hasServiceWorker() : Promise.resolve(false);
-  // Wait for any service worker update first. Chromium can lose a request during the handover, and a failed import stays
-  // failed until a reload.
-  const handover = isControlled() ? isCached : Promise.resolve();
-  wallClock.after(RUN_DELAY_MS, () => void handover.then(fetchTheRest));
   if (singleFile() !== undefined) useOffline.setState({ works: 'always' });
   else if (isServed) void cacheFiles(isCached);
-}
-
-/** Checks whether a service worker controls the page. Without https or in a sandboxed frame, even reading the property throws. */
-function isControlled(): boolean {
-  try {
-    return navigator.serviceWorker.controller !== null;
-  } catch {
-    return false;
-  }
 }
 
 async function cacheFiles(isCached: Promise<boolean>): Promise<void> {

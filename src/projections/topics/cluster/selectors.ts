@@ -38,6 +38,9 @@ export const hasManyRegions = (world: World): boolean => regionCount(world) > 1;
 /** Checks whether the cluster has too many Regions for a picture to show each one's cards and messages. */
 export const isLarge = (world: StableWorld): boolean => regionCount(world) > 16;
 
+/** Checks whether each Region gets only a few pixels in a picture of the whole cluster. */
+export const isVeryLarge = (world: StableWorld): boolean => regionCount(world) > 64;
+
 /** Checks whether a node has power. A paused node counts as alive. */
 export function isAlive(world: StableWorld, node: NodeId): boolean {
   const status = world.nodes[node]?.status;

@@ -8,10 +8,9 @@ import { openDialog } from '../../state/selection/dialogs.ts';
 import { saveRecording } from '../cluster-files.ts';
 import { replayRun } from '../lesson/replay-run.ts';
 import { share, unchangedLesson } from '../lesson/share.ts';
-import { lazyModule } from '../../components/lazy-component.ts';
 import { placed, type Action, type ActionDef } from './action.ts';
 
-const loadSaveRun = lazyModule(() => import('../lesson/save-run.ts'));
+const loadSaveRun = () => import('../lesson/save-run.ts');
 
 export const shareActions = (live: Live): Action[] => [
   ...placed('share', 'copy', {

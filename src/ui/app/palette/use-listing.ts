@@ -3,7 +3,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useCommandLog } from '../../actions/command-log.ts';
 import { actionsOn, allActions, watchActions } from '../../actions/table/action-table.ts';
-import { lazyModule } from '../../components/lazy-component.ts';
 import { entityOf } from '../../state/selection/entities.ts';
 import { reportFailure, useViewer } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
@@ -28,10 +27,8 @@ export type TypedInput = Pick<PaletteQuery, 'text' | 'cursor' | 'unfolded'>;
 /** The minimum time between row updates while the simulation runs, which keeps the rows readable. */
 const REFRESH_MS = 500;
 
-const importLibrary = lazyModule(() => import('./library.ts'));
-
 const loadLibrary = async (onLessons?: (library: SearchLibrary) => void): Promise<SearchLibrary> =>
-  (await importLibrary()).openLibrary(onLessons);
+  (await import('./library.ts')).openLibrary(onLessons);
 
 function listingNow(
   context: PaletteContext,

@@ -4,7 +4,7 @@
 import { useEffect, useLayoutEffect, useMemo, type ReactNode } from 'react';
 import { placeOf } from '../../../lessons/road.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { afterFirstScreen, lazyModule } from '../../components/lazy-component.ts';
+import { afterFirstScreen } from '../../components/lazy-component.ts';
 import { Loading, tryAgain } from '../../components/loading.tsx';
 import { PartFailed } from '../../components/part-failed.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
@@ -29,11 +29,9 @@ interface Host {
   readonly onReplay?: (opening: Scene) => void;
 }
 
-const loadCode = lazyModule(() => import('./both-designs.tsx'));
-
 const { prepare, usePrepared } = preparedRuns(
   async ({ closing, find }: { closing: Scene; find: FindScene | undefined }, ahead) => {
-    const { BothDesigns, playBoth } = await afterFirstScreen(loadCode);
+    const { BothDesigns, playBoth } = await afterFirstScreen(() => import('./both-designs.tsx'));
     return { BothDesigns, endings: await playBoth(closing, ahead, find) };
   },
 );

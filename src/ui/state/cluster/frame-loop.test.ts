@@ -26,7 +26,7 @@ async function loopUnder(load: string | null, speed = 1e6, later: string[] = [])
   });
   vi.stubGlobal('document', Object.assign(new EventTarget(), { fonts: new EventTarget() }));
   vi.stubGlobal('addEventListener', () => undefined);
-  const state = { speed, playground: null, hasTempo: false };
+  const state = { speed, playground: null, hasTempo: false, phase: { name: 'running' } };
   const listeners = new Set<RecordListener>();
   let reached = 5e6;
   const answer = (): void => {

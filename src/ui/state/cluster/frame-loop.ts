@@ -7,6 +7,7 @@
 //   demo that is filmed frame by frame never batches.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
+import { isVeryLarge } from '../../../projections/topics/cluster/selectors.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { reportFailure, useViewer } from '../selection/viewer-store.ts';
@@ -22,8 +23,12 @@ const PANELS_EVERY_MS = 80;
 const STAGE_SPEED_MAX: Micros = 2_000_000;
 /** The redraw interval while fast-forwarding, when nobody can follow the picture and frames only slow the engine. */
 const RUSH_EVERY_MS = 500;
+/** The redraw interval while a recording is replayed to its end, when only the progress is of interest. */
+const RERUN_EVERY_MS = 2000;
 /** The redraw interval at top speed. It is shorter than when fast-forwarding, because the user is watching. */
 const TOP_SPEED_EVERY_MS = 200;
+/** The redraw interval of a very large cluster under a stream of commands, each of which would get a slow frame. */
+const VERY_LARGE_EVERY_MS = 150;
 
 /** Drawing continues for this long after the last change, so that every transition can finish. */
 const REST_AFTER_MS = 1000;
@@ -83,10 +88,12 @@ function stageKeepsUp(session: Session): boolean {
 }
 
 /** The delay between redraws, or 0 if every frame is drawn. */
-function redrawDelay(session: Session, world: WorldSource): number {
-  if (session.rushes()) return RUSH_EVERY_MS;
+function redrawDelay(session: Session, world: WorldSource, hasNews: boolean): number {
+  const { phase, speed } = session.state();
+  if (session.rushes()) return phase.name === 'rerunning' ? RERUN_EVERY_MS : RUSH_EVERY_MS;
   if (!stageKeepsUp(session) && isTooFast(session, world)) return TOP_SPEED_EVERY_MS;
-  return session.runsByItself() && session.state().speed === 'max' ? TOP_SPEED_EVERY_MS : 0;
+  if (session.runsByItself()) return speed === 'max' ? TOP_SPEED_EVERY_MS : 0;
+  return hasNews && isVeryLarge(world.live) ? VERY_LARGE_EVERY_MS : 0;
 }
 
 /** Skips CSS transitions, as redraws are too far apart while fast-forwarding. `finish` throws on infinite animations. */
@@ -100,6 +107,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   let notifiedAt = 0;
   let drawnAt = 0;
   let drawnKey = '';
+  let drawnVersion = -1;
   let drawnInstant: Micros = 0;
   let changedAt = 0;
   let advancedAt = 0;
@@ -170,7 +178,8 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   const draw = (wallMs: number): void => {
     try {
       world.lookBack.frame(wallMs);
-      const redrawGapMs = world.looking === null ? redrawDelay(session, world) : 0;
+      const hasNews = world.liveVersion !== drawnVersion;
+      const redrawGapMs = world.looking === null ? redrawDelay(session, world, hasNews) : 0;
       if (redrawGapMs > 0) {
         if (wallMs - drawnAt < redrawGapMs) return wake();
         world.announce();
@@ -187,6 +196,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
         world.announceSome();
       }
       drawnAt = wallMs;
+      drawnVersion = world.liveVersion;
       const now = world.shownAt();
       const pictureKey = `${world.version} ${world.liveVersion} ${now} ${world.liveAt()}`;
       if (needsRedraw || pictureKey !== drawnKey) changedAt = wallMs;

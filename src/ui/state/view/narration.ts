@@ -9,16 +9,15 @@ import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import type { Narration } from '../../../projections/explanations/narrator/narration.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { lazyModule } from '../../components/lazy-component.ts';
 import { useModel } from '../cluster/live.ts';
 import { useScene, type SceneState } from '../lesson/scene-store.ts';
 
 const useNarratorStore = create(() => ({ withTraffic: narrate }));
 
-export const loadTraffic = lazyModule(async () => {
+export async function loadTraffic(): Promise<void> {
   const { narrateTraffic } = await import('../../../projections/explanations/narrator/traffic.ts');
   useNarratorStore.setState({ withTraffic: narrateTraffic });
-});
+}
 
 const hasTraffic = (world: World): boolean => world.traffic.lastLoad !== null;
 

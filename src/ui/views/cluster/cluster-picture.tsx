@@ -33,8 +33,7 @@ import { useWantedColumns } from './use-wanted-columns.ts';
 import { useIsBusy, useTraffic, type TrafficParts } from './use-traffic.ts';
 
 /** With many Regions or under Requests, the cards update at the side panels' slower rate instead of on every frame. */
-const changesOften = (world: World): boolean =>
-  isLarge(world) || requestsOf(world) !== null;
+const changesOften = (world: World): boolean => isLarge(world) || requestsOf(world) !== null;
 
 export const ClusterPicture = memo(function ClusterPicture(
   props: PictureOptions & Size,

@@ -5,7 +5,6 @@ import { create } from 'zustand';
 import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shows-traffic.ts';
 import { isBusy, isHeavy } from '../../../projections/topics/traffic/loads.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { lazyModule } from '../../components/lazy-component.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useMessageVisibility } from '../../state/cluster/message-visibility.ts';
 import type { PictureOptions } from './parts/picture-options.ts';
@@ -16,9 +15,8 @@ export type TrafficParts = typeof Parts;
 
 const useParts = create<{ readonly code: TrafficParts | null }>(() => ({ code: null }));
 
-const loadParts = lazyModule(async () =>
-  useParts.setState({ code: await import('./traffic/traffic-parts.ts') }),
-);
+const loadParts = async (): Promise<void> =>
+  useParts.setState({ code: await import('./traffic/traffic-parts.ts') });
 
 /**
  * Returns the traffic components if the picture should show rates instead of keys, or else null. An opened Region, the
