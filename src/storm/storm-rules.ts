@@ -80,6 +80,7 @@ const SHOWN_BY_SCRIPTS = [
   'client/outwait-busy-store',
   'pd/balance-when-all-hot',
   'pd/hot-peer-cache',
+  'pd/region-limit',
   'pd/weigh-hot-moves',
   'raftstore/count-every-read',
   'raftstore/report-replica-reads',

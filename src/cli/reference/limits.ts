@@ -34,6 +34,7 @@ import { SCENE_LENGTH_MAX as SCENE_TEXT_MAX } from '../../scenes/scene-yaml.ts';
 import { SCRIPT_TIME_MAX } from '../../scenes/script-recording.ts';
 import * as cluster from '../../sim/cluster-config.ts';
 import { SEED_MAX, TIME_MAX } from '../../sim/recording.ts';
+import { REGIONS_MAX } from '../../tikv/pd/region-limit.ts';
 import * as playground from '../playground/limits.ts';
 import { LIST_ITEMS_MAX } from '../playground/wire/codec.ts';
 import { blocks, bytesText, countText, durationText, table, type ManualParts } from './markup.ts';
@@ -51,7 +52,7 @@ const LIMITS: Readonly<Record<string, Limits>> = {
     'Stores at a time, with those that joined': cluster.STORES_AT_ONCE,
     'Highest store number': cluster.STORE_NUMBER_MAX,
     Clients: cluster.CLIENTS_MAX,
-    'Regions that you can split by hand. Splits by size go on': input.SPLIT_REGIONS_MAX,
+    'Regions. Then no Region splits, but writes go on': REGIONS_MAX,
     'Virtual time': `${TIME_MAX / 86_400_000_000} days`,
     Seed: SEED_MAX,
     'All recorded commands of a cluster, as JSON': characters(RECORDING_SIZE_MAX),

@@ -29,7 +29,7 @@ import { meaningsOfEdition } from '../dialects/meanings.ts';
 import { consoleNamesIn } from '../console/world-names.ts';
 import type { Evaluation } from '../conditions/evaluation.ts';
 import type { Upstream } from '../recording/feed.ts';
-import { CommandValidator, limitProblem } from '../recording/gate.ts';
+import { CommandValidator, keyLengthProblem } from '../recording/gate.ts';
 import type { Goal } from '../conditions/goal.ts';
 import { JournalTail } from '../conditions/journal-tail.ts';
 import type * as labParts from './deferred-parts.ts';
@@ -52,6 +52,7 @@ import {
   type Refused,
 } from '../verbs/refusals.ts';
 import type { LineAction, HistoryRequest } from '../verbs/verb.ts';
+import { leaderSplitProblem } from './leader-split.ts';
 import { answered, Waits, type StartedCall } from './waits.ts';
 
 /** The part of a challenge's referee (goal checker) that the lab uses. */
@@ -271,7 +272,8 @@ export class LabCore {
       reasons.push(
         t('Restart or reconnect the stores that it needs for a majority, and wait for a leader.'),
       );
-    return { ...this.refuse('pd-refused', paragraph(reasons)), ...(detail && { detail }) };
+    const kind = detail === 'region-limit' ? 'too-many-regions' : 'pd-refused';
+    return { ...this.refuse(kind, paragraph(reasons)), ...(detail && { detail }) };
   }
 
   refuse(kind: RefusalKind, reason: string): LineRefused {
@@ -319,7 +321,7 @@ export class LabCore {
     const refusal = inLanguage(() => this.#refusalOf(command));
     if (refusal !== null) return lineRefused(refusal, this.now());
     // Engine version 1 accepts a command that exceeds a limit, with a warning. Later versions have rejected it by now.
-    const overLimit = this.edition === FIRST_EDITION ? this.#limitProblem(command) : null;
+    const overLimit = this.edition === FIRST_EDITION ? keyLengthProblem(command) : null;
     // Print the line first, because the command may change the kind of key that a plain line means.
     const line = printCommandIn(this.world, command);
     const { refused: earlierPdRefusal } = this.world.pd;
@@ -355,8 +357,9 @@ export class LabCore {
     if (forbidden !== null) return refuse(forbidden, 'challenge-forbids');
     const problem =
       this.#validator.problem(command, this.conductor.commands) ??
-      this.#noHeldCommitProblem(command);
-    return problem ?? (this.edition === FIRST_EDITION ? null : this.#limitProblem(command));
+      this.#noHeldCommitProblem(command) ??
+      leaderSplitProblem(this.world, this.edition, command);
+    return problem ?? (this.edition === FIRST_EDITION ? null : keyLengthProblem(command));
   }
 
   /** Rejects `continue` if the client has no paused commit. The simulator cannot check this, and would record a no-op. */
@@ -371,10 +374,6 @@ export class LabCore {
       { client },
     );
     return refuse(reason, 'no-held-commit');
-  }
-
-  #limitProblem(command: Command): Refused | null {
-    return limitProblem(command, Object.keys(this.world.regions).length);
   }
 
   pass(micros: Micros): Promise<void> {

@@ -9,7 +9,7 @@ import { COMMANDS } from '../commands/all.ts';
 import type { FieldProblem } from '../syntax/field-path.ts';
 import { readShape } from '../syntax/schema-problem.ts';
 import type { Refused } from '../verbs/refusals.ts';
-import { KEY_BYTES_MAX, SPLIT_REGIONS_MAX } from './limits.ts';
+import { KEY_BYTES_MAX } from './limits.ts';
 import { refuse } from './recording-format.ts';
 
 /**
@@ -38,20 +38,13 @@ export class CommandValidator {
   }
 }
 
-/** Checks a command against the limits on key length and Region count. Engine version 1 had neither. */
-export function limitProblem(command: Command, regions: number): Refused | null {
-  if (hasLongKey(withTypedKeys(command)))
-    return refuse(
-      t('A key can have at most {most, number} bytes. Use a shorter one.', { most: KEY_BYTES_MAX }),
-      'key-too-long',
-    );
-  if (regions < SPLIT_REGIONS_MAX || !JSON.stringify(command).includes('"type":"split'))
-    return null;
-  const reason = t(
-    'This cluster has reached the limit of {most, number} Regions. Continue in a new cluster.',
-    { most: SPLIT_REGIONS_MAX },
+/** Checks a command against the limit on key length, which engine version 1 did not have. */
+export function keyLengthProblem(command: Command): Refused | null {
+  if (!hasLongKey(withTypedKeys(command))) return null;
+  return refuse(
+    t('A key can have at most {most, number} bytes. Use a shorter one.', { most: KEY_BYTES_MAX }),
+    'key-too-long',
   );
-  return refuse(reason, 'too-many-regions');
 }
 
 const KEY_FIELDS: ReadonlySet<string> = new Set(['key', 'keys', 'from', 'to']);

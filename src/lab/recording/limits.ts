@@ -6,8 +6,6 @@ const MIB = 1024 * 1024;
 
 /** The default of TiKV's `storage.max-key-size`. */
 export const KEY_BYTES_MAX = 8192;
-/** Manual splits are refused once a cluster has this many Regions. Size-based splits continue. */
-export const SPLIT_REGIONS_MAX = 10_000;
 export const FILE_BYTES_MAX = 256 * MIB;
 export const SCENE_BYTES_MAX = MIB;
 export const OWN_LESSONS_MAX = 60;

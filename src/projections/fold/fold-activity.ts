@@ -155,6 +155,19 @@ export function noteElection(
   );
 }
 
+/** Many Regions can meet the limit together, and one item tells of all that do so within this time. */
+const REGION_LIMIT_QUIET: Micros = 60_000_000;
+
+/** Adds a split that PD refused at the limit of Regions to the activity list. Call before updating `world`. */
+export function noteRegionLimit(
+  world: World,
+  at: Micros,
+  { reason }: EventOfType<'raftstore/admin-refused'>,
+): void {
+  if (at - (world.pd.splitRefusedAt ?? -Infinity) >= REGION_LIMIT_QUIET)
+    putSingle(world, at, 'refusal', { type: 'pd-refused', reason });
+}
+
 /** Adds a split to the activity list when the first store applies it. Call before updating `world`. */
 export function noteSplit(
   world: World,

@@ -145,6 +145,15 @@ export function foldLateRefusal(
   if (isOrdered) foldOrder(world, store, { region, refused: reason });
 }
 
+/** Records that PD refused a Region's split at the limit of Regions, so that the split is no longer pending. */
+export function foldRegionLimit(world: World, at: Micros, region: RegionId): void {
+  own(world, world, 'pd').splitRefusedAt = at;
+  const known = world.regions[region];
+  if (known === undefined) return;
+  const { splitAsked: _refused, ...rest } = known;
+  own(world, world, 'regions')[region] = rest;
+}
+
 /** Records an unsynced configuration change, so that it can be reverted if PD loses power. */
 function noteConfig(world: World, pd: Writable<PdState>): void {
   const { maxReplicas, locationLabels, isolationLevel, rules, pinned, limits } = pd;

@@ -68,7 +68,7 @@ export type SingleEvent =
   | { readonly type: 'client-died'; readonly client: NodeId; readonly step: CommitStep }
   | { readonly type: 'merge-rolled-back'; readonly region: RegionId }
   | { readonly type: 'pd-leader'; readonly member: NodeId }
-  /** PD rejected a command. `reason` is the engine's original text from the journal. */
+  /** PD rejected a command, or a leader's split. `reason` is the engine's original text from the journal. */
   | { readonly type: 'pd-refused'; readonly reason: string }
   | { readonly type: 'store-down'; readonly store: NodeId }
   | { readonly type: 'store-empty'; readonly store: NodeId };

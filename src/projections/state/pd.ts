@@ -49,6 +49,8 @@ export interface PdState {
   readonly unsynced: readonly UnsyncedChange[];
   /** The last request that PD could not carry out. */
   readonly refused: { at: Micros; reason: string } | null;
+  /** When PD last refused a leader the ids for a split, because of the limit of Regions. */
+  readonly splitRefusedAt?: Micros;
   /** PD may issue timestamps below this bound, in milliseconds. */
   readonly boundMs: number;
   /** The latest timestamp issued, and the number issued so far. */

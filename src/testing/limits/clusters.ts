@@ -3,6 +3,7 @@
 import type { Command } from '../../sim/command.ts';
 import { clientOf, startInMemory, type StartOptions } from '../../package/library.ts';
 import { recordingOfScript } from '../../scenes/script-recording.ts';
+import { linesForRegions } from '../fixtures/many-regions.ts';
 import { labOf, runAll } from '../harness/drivers/lab-of.ts';
 import {
   clusterAfter,
@@ -81,8 +82,10 @@ export const CLUSTERS: Trials = {
     ...startupTrials('clients', (clients) => ({ cluster: { clients } })),
     join: consoleTrial((n) => times(n - 1, (i) => `join c${i + 2}`)),
   },
-  'Regions that you can split by hand. Splits by size go on':
-    'Starting so many Raft groups takes far longer than a second. cli/limits.test.ts tries the check alone.',
+  'Regions. Then no Region splits, but writes go on': {
+    split: consoleTrial((n) => [...linesForRegions(n - 1), 'split z']),
+    'split-at-leader': consoleTrial(linesForRegions),
+  },
   'Virtual time': {
     wait: consoleTrial((ms) => [
       ...ALL_DOWN,

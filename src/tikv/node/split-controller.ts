@@ -64,7 +64,8 @@ export function recordRead(
     if (seconds.length === DETECT_TIMES) {
       const hot = seconds.splice(0);
       const key = splitKey(hot.flatMap(({ sample }) => sample));
-      if (key !== null) peer.admin.splitByLoad(key, Math.min(...hot.map(({ reads }) => reads)));
+      if (key !== null)
+        store.autoSplits.splitByLoad(peer, key, Math.min(...hot.map(({ reads }) => reads)));
     }
     current = { second, reads: 0, sample: [] };
     seconds.push(current);

@@ -125,6 +125,7 @@ export class StorePd {
       this.#options.store.recovery.onStranded([], askedAt);
     if (answer.type === 'store-heartbeat') {
       this.#onSlowness(answer.slowness);
+      this.#options.store.autoSplits.setRoom(answer.regionRoom ?? null);
       this.#options.store.recovery.onStranded(answer.stranded ?? [], askedAt);
       if (answer.recovery !== undefined) {
         const { recovery } = this.#options.store;
@@ -143,7 +144,7 @@ export class StorePd {
     if (ask !== undefined) {
       this.#splits.delete(call);
       if (answer.type === 'ask-batch-split') this.#options.store.admin.split(ask, answer.ids);
-      else if (answer.type === 'refused') this.#splitRefused(ask, answer.reason);
+      else if (answer.type === 'refused') this.#splitRefused(ask, answer);
       return true;
     }
     const checked = this.#memberChecks.get(call);
@@ -186,7 +187,11 @@ export class StorePd {
     }
   }
 
-  #splitRefused({ region }: SplitAsk, reason: string): void {
+  #splitRefused(
+    { region }: SplitAsk,
+    { reason, isAtRegionLimit }: PdAnswer & { type: 'refused' },
+  ): void {
+    if (isAtRegionLimit) this.#options.store.autoSplits.setRoom(0);
     this.#options.out.emit({
       type: 'raftstore/admin-refused',
       region: region.id,
@@ -254,6 +259,7 @@ export class StorePd {
       stats: this.#stats(),
       ...(peerStats.length > 0 && { peerStats }),
       ...(heldUpBy.length > 0 && { heldUpBy }),
+      ...(this.#options.store.autoSplits.awaitsRoom && { awaitsRoom: true }),
       ...(settings['resolved-ts.enable'] && { minResolvedTs: minResolvedTs(this.#options.store) }),
     });
     const recent = this.#beats.filter(({ at }) => out.now - at < removalLeaseOf(settings));

@@ -28,19 +28,22 @@ export function checkRegion(view: ClusterView, known: KnownRegion): Proposal | n
 function repairOf(view: ClusterView, known: KnownRegion): Proposal | null {
   const { pinned = [], rules } = view.placement;
   const split =
-    splitAt(known, 'labeler-split-region', pinned) ?? splitAt(known, 'rule-split-region', rules);
+    splitAt(view, known, 'labeler-split-region', pinned) ??
+    splitAt(view, known, 'rule-split-region', rules);
   if (split !== null) return split;
   return view.hasSlot('replica') ? checkRules(view, known) : null;
 }
 
 function splitAt(
-  { region }: KnownRegion,
+  view: ClusterView,
+  known: KnownRegion,
   desc: string,
   ranges: readonly (KeyRange & { readonly id: string })[],
 ): Proposal | null {
   if (ranges.length === 0) return null;
+  const { region } = known;
   const keys = boundsInside(ranges, region);
-  if (keys.length === 0) return null;
+  if (keys.length === 0 || !view.maySplit(known, keys.length)) return null;
   const groups = ranges
     .filter(({ startKey, endKey }) => keys.includes(startKey) || keys.includes(endKey))
     .map(({ id }) => id);

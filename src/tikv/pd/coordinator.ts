@@ -6,11 +6,12 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { Rng } from '../../base/rng.ts';
 import { microsOf } from '../config.ts';
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
-import { peerOn } from '../raftstore/region.ts';
+import { peerOn, type Region } from '../raftstore/region.ts';
 import { checkRegion } from './checkers.ts';
 import { operatorFor, type OperatorCommand } from './handler.ts';
 import { OperatorController, type ControllerParts } from './operator-controller.ts';
 import type { PdConfig } from './pd-config.ts';
+import { PendingSplits } from './pending-splits.ts';
 import type { Proposal } from './proposal.ts';
 import type { KnownRegion } from './regions.ts';
 import { Scatterer } from './scatter.ts';
@@ -50,6 +51,7 @@ export class Coordinator {
   #isPrepared: boolean;
   /** The time of each Region's last split, kept until the Region may be merged again. (PD: splitCache) */
   readonly #splits: Map<RegionId, Micros>;
+  readonly pendingSplits: PendingSplits;
 
   constructor(parts: CoordinatorParts, saved?: SavedCoordinator) {
     this.#parts = parts;
@@ -64,6 +66,7 @@ export class Coordinator {
     this.#patrolFrom = saved?.patrolFrom ?? '';
     this.#bootedAt = saved?.bootedAt ?? parts.sink.now;
     this.#splits = new Map(saved?.splits);
+    this.pendingSplits = new PendingSplits(regions, saved?.pendingSplits);
     this.#isPrepared = saved?.isPrepared ?? false;
   }
 
@@ -134,6 +137,8 @@ export class Coordinator {
       setbacks: this.operators.setbacks,
       broken: this.#parts.broken.rules,
       splitAt: (region) => this.#splits.get(region) ?? this.#bootedAt,
+      expectedRegions: (asking) =>
+        this.pendingSplits.expectedRegions(asking, this.operators.operators.values()),
       placement,
       limits,
       isEvicted: (store) =>
@@ -148,15 +153,23 @@ export class Coordinator {
     return operatorFor(this.view(), command, this.#scatterer);
   }
 
-  /** Records that these Regions resulted from a split. (PD: RecordRegionSplit) */
-  noteSplit(regions: readonly RegionId[]): void {
+  /** Records that PD gave out these ids for a split of the Region. (PD: RecordRegionSplit) */
+  noteSplit(region: Region, newIds: readonly RegionId[]): void {
     const { sink, settings } = this.#parts;
     const interval = microsOf(settings['schedule.split-merge-interval']);
     for (const [id, at] of this.#splits) if (sink.now - at >= interval) this.#splits.delete(id);
-    for (const id of regions) this.#splits.set(id, sink.now);
+    for (const id of [region.id, ...newIds]) this.#splits.set(id, sink.now);
+    this.pendingSplits.add(region, newIds);
+  }
+
+  /** Cancels the Region's operator if it is a split, whose order would otherwise be sent and refused over and over. */
+  cancelSplit(region: RegionId, why: string): void {
+    if (this.operators.operators.get(region)?.kinds.includes('split'))
+      this.operators.cancel(region, why);
   }
 
   onHeartbeat(known: KnownRegion): void {
+    this.pendingSplits.onHeartbeat(known.region, known.term, this.#parts.sink.now);
     this.operators.dispatch(known, 'heartbeat');
   }
 
@@ -231,6 +244,7 @@ export class Coordinator {
       bootedAt: this.#bootedAt,
       isPrepared: this.#isPrepared,
       splits: [...this.#splits],
+      pendingSplits: this.pendingSplits.save(),
     };
   }
 }

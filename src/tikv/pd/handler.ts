@@ -12,6 +12,7 @@ import type { TargetPeer } from './operator-builder.ts';
 import { rulesLetLead } from './placement.ts';
 import type { RuleRole } from './placement-rules.ts';
 import { movedPeers, presentPeers, propose, type Proposal } from './proposal.ts';
+import { REGIONS_MAX } from './region-limit.ts';
 import type { KnownRegion } from './regions.ts';
 import type { Scatterer } from './scatter.ts';
 import { isUp, stateName } from './stores.ts';
@@ -190,6 +191,8 @@ function splitFor(
       ? `Region ${region.id} already begins at ${key}.`
       : `Region ${region.id} does not hold ${key}: region key ${key} says which one does.`;
   }
+  if (!view.maySplit(known, Math.max(1, keys.length)))
+    return `Region ${region.id} cannot split, because a cluster can have at most ${REGIONS_MAX} Regions.`;
   const keylessPolicy = command.policy === 'usekey' ? 'scan' : command.policy;
   const policy = keys.length > 0 ? 'usekey' : keylessPolicy;
   return {

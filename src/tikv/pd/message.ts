@@ -123,6 +123,8 @@ export type PdCall =
       readonly heldUpBy?: readonly StoreId[];
       /** A store sends this while resolved-ts is on. (pdpb: ReportMinResolvedTS) */
       readonly minResolvedTs?: number;
+      /** Set while the store holds back its splits, because the cluster is at or near its limit of Regions. */
+      readonly awaitsRoom?: true;
     }
   | ({ readonly type: 'region-heartbeat' } & RegionHeartbeat)
   /** Requests ids for `count` new Regions that will be split off `region`. */
@@ -182,6 +184,8 @@ export type PdAnswer =
       readonly slowness?: 'watched' | 'evicted';
       /** The key ranges of Regions that have lost their majority. An outdated replica may hold the last copy of these keys. */
       readonly stranded?: readonly Stranded[];
+      /** For a store that awaits room: how many more Regions fit. It is left out once any split would fit. */
+      readonly regionRoom?: number;
     }
   | { readonly type: 'region-heartbeat' }
   | { readonly type: 'ask-batch-split'; readonly ids: readonly SplitIds[] }
@@ -192,7 +196,13 @@ export type PdAnswer =
   /** This member is not PD's leader, so the caller should resend the call to the leader. */
   | ({ readonly type: 'not-leader' } & KnownLeader)
   /** A definite refusal. `isBuried` is set for a heartbeat from a store outside the cluster. (STORE_TOMBSTONE) */
-  | { readonly type: 'refused'; readonly reason: FixedText; readonly isBuried?: true };
+  | {
+      readonly type: 'refused';
+      readonly reason: FixedText;
+      readonly isBuried?: true;
+      /** Set for a split that would exceed the limit of Regions. */
+      readonly isAtRegionLimit?: true;
+    };
 
 /** The reason that PD gives for refusing stores until the first Region exists. */
 export const NOT_BOOTSTRAPPED = 'the cluster is not bootstrapped';

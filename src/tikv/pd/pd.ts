@@ -28,6 +28,7 @@ import {
 import { MinResolvedTs } from './min-resolved-ts.ts';
 import { noteVersion } from './possible-versions.ts';
 import type { PdSink } from './operator-controller.ts';
+import { hasRoomFor, regionLimitReason, REGIONS_MAX } from './region-limit.ts';
 import { awaitReaders } from './rules.ts';
 import { infoOf } from './stores.ts';
 import { newTsoState, Tso, type TsoState } from './tso.ts';
@@ -248,6 +249,7 @@ export class PlacementDriver {
       type,
       ...(schedulers.wantsSlowScores && ({ slowness } as const)),
       ...(stranded.length > 0 && { stranded }),
+      ...(call.awaitsRoom && this.#regionRoom()),
     };
     const recovery = this.#cluster.recovery.onHeartbeat(store, report, heldUpBy);
     // PD sends a recovery plan only after it has durably marked the failed stores as tombstones. Otherwise a store
@@ -255,6 +257,13 @@ export class PlacementDriver {
     return recovery === null
       ? answerNow(answer)
       : { answer: { ...answer, recovery }, write: this.#lastWrite };
+  }
+
+  /** Says how many more Regions fit, or nothing if even the largest split does. */
+  #regionRoom(): { readonly regionRoom?: number } {
+    const regions = this.#cluster.coordinator.pendingSplits.expectedRegions(null);
+    if (hasRoomFor(SPLIT_MAX, regions, this.#broken.rules)) return {};
+    return { regionRoom: Math.max(0, REGIONS_MAX - regions) };
   }
 
   #bootstrap(store: number, region: Region): CallResult {
@@ -292,12 +301,19 @@ export class PlacementDriver {
       return refused(`a split makes 1 to ${SPLIT_MAX} Regions, not ${count}`);
     const problem = this.#cluster.splitProblem(region);
     if (problem !== null) return refused(problem);
+    const { coordinator } = this.#cluster;
+    if (!hasRoomFor(count, coordinator.pendingSplits.expectedRegions(region), this.#broken.rules)) {
+      const reason = regionLimitReason(region.id);
+      coordinator.cancelSplit(region.id, reason);
+      return answerNow({ type: 'refused', reason, isAtRegionLimit: true });
+    }
     const ids = Array.from({ length: count }, () => {
       const [regionId = 0, ...peerIds] = this.#ids.take(1 + region.peers.length);
       return { regionId, peerIds };
     });
     noteVersion(this.#cluster.recovery.versions, region, count);
-    this.#cluster.coordinator.noteSplit([region.id, ...ids.map(({ regionId }) => regionId)]);
+    const newIds = ids.map(({ regionId }) => regionId);
+    coordinator.noteSplit(region, newIds);
     this.#sink.emit({ type: 'pd/split-ids-given', regionId: region.id, ids });
     return { answer: { type: 'ask-batch-split', ids }, write: this.#lastWrite };
   }

@@ -154,3 +154,22 @@ export const balanceWhenAllHot: Procedure = {
   source: null,
   edition: 6,
 };
+
+/**
+ * PD allows a split only if the cluster stays within Loom's limit on Regions. Every Region is a Raft group that costs
+ * memory and time even while it is idle, and a browser tab cannot hold any number of them.
+ */
+export const regionLimit: Rule<{
+  /** The number of Regions, including those that splits under way will make. */
+  regions: number;
+  /** The number of Regions that this split adds. */
+  added: number;
+  /** The most Regions that a cluster can have. */
+  limit: number;
+}> = {
+  id: 'pd/region-limit',
+  source: null,
+  edition: 7,
+  holds: ({ regions, added, limit }) => regions + added <= limit,
+  off: () => true,
+};

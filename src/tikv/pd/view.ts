@@ -5,6 +5,7 @@ import type { Rng } from '../../base/rng.ts';
 import type { Settings } from '../config.ts';
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
 import { isJoint } from '../raftstore/region.ts';
+import type { Region } from '../raftstore/region.ts';
 import { isOn } from '../rules/decide.ts';
 import type { Bar } from './bar.ts';
 import { Influence } from './operator.ts';
@@ -17,6 +18,7 @@ import {
   type FitPlace,
   type RegionFit,
 } from './region-fit.ts';
+import { hasRoomFor } from './region-limit.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
 import { isHot, type FlowKind } from './hot-cache.ts';
 import { livenessByHeartbeat, refitReplicas, stepMakesProgress } from './rules.ts';
@@ -41,6 +43,8 @@ export interface ViewParts {
   /** The Regions that recently had a stuck operator. */
   readonly setbacks: StallRecords;
   readonly splitAt: (region: RegionId) => Micros;
+  /** Returns the number of Regions once all splits under way are done, except for a split of `asking`. */
+  readonly expectedRegions: (asking: Region) => number;
   /** The rules that are switched off. */
   readonly broken: readonly string[];
 }
@@ -75,6 +79,7 @@ export class ClusterView {
   /** Returns when the Region was last split, or when PD started if PD has not seen it split. */
   readonly splitAt: (region: RegionId) => Micros;
   readonly all: readonly KnownRegion[];
+  readonly #expectedRegions: ViewParts['expectedRegions'];
   readonly #stalls: StallRecords;
   readonly #influence: Influence;
   readonly #byStore = new Map<StoreId, StoreTotals>();
@@ -97,6 +102,7 @@ export class ClusterView {
     this.limits = parts.limits;
     this.splitAt = parts.splitAt;
     this.broken = parts.broken;
+    this.#expectedRegions = parts.expectedRegions;
     this.#stalls = parts.setbacks;
     this.all = parts.regions.all();
     this.#influence = new Influence(parts.operators.values(), (id) => {
@@ -158,6 +164,11 @@ export class ClusterView {
    */
   regionScore(store: StoreId): number {
     return this.#totalsOf(store).bytes + this.#influence.bytes(store);
+  }
+
+  /** Whether the cluster stays within its limit if the Region splits off `added` new ones. */
+  maySplit({ region }: KnownRegion, added: number): boolean {
+    return hasRoomFor(added, this.#expectedRegions(region), this.broken);
   }
 
   /** Whether a label disables scheduling for the Region, so that PD only repairs it. (PD: ScheduleDisabled) */

@@ -241,23 +241,28 @@ export class PeerAdmin {
 
   // ---- splits ------------------------------------------------------------------------------------------------
 
-  /** Starts a split if the Region has too many bytes or keys. (TiKV: fsm/peer.rs on_split_region_check_tick) */
-  checkSplit(): void {
+  /**
+   * Starts a split into at most `room` more Regions if the Region has too many bytes or keys. Returns how many it asked
+   * for. (TiKV: fsm/peer.rs on_split_region_check_tick)
+   */
+  checkSplit(room: number): number {
     const { isLeader, installing, isSplitting, region, storage, stats } = this.#peer;
     const limits = splitLimits(this.#settings);
     const { bytes: size, versions: count } = stats;
-    if (!isLeader || installing || isSplitting || this.#peer.merge.isFrozen) return;
+    if (!isLeader || installing || isSplitting || this.#peer.merge.isFrozen) return 0;
     const { maxSize, maxKeys } = limits;
-    if (!splitSize.holds({ size, maxSize, count, maxKeys })) return;
+    if (!splitSize.holds({ size, maxSize, count, maxKeys })) return 0;
     // A split would invalidate the snapshot that is being built, so the leader postpones the split. It does so only a few
     // times, because the Region's size may be what makes the snapshot slow.
     if (storage.isMakingSnapshot && this.#skippedSplits < SPLIT_SKIPS_MAX) {
       this.#skippedSplits += 1;
-      return;
+      return 0;
     }
     this.#skippedSplits = 0;
     const found = checkSplit(this.#options.engines.kv, region, { limits, size, count });
-    if (found !== null) this.#askSplit(found.keys, found.why);
+    if (found === null) return 0;
+    const keys = found.keys.slice(0, room);
+    return this.#askSplit(keys, found.why) === null ? keys.length : 0;
   }
 
   /** Starts a split at `key` because the Region is getting too many reads. (TiKV: worker/pd.rs Task::AutoSplit) */

@@ -19,6 +19,7 @@ import { CFS, type KvSnapshot, type WriteBatch } from '../kv/engine.ts';
 import { isReplication } from '../raft/message.ts';
 import { decide, holds } from '../rules/decide.ts';
 import { admit, isKnown, type Admission } from './admission.ts';
+import { AutoSplits } from './auto-splits.ts';
 import { isUnused, mayBeLeftover } from './leftovers.ts';
 import { snapshotAcceptable } from './lifecycle-rules.ts';
 import { voteAfterStart } from './read-rules.ts';
@@ -93,6 +94,7 @@ export class Store {
   readonly #splitAsks = newList<SplitAsk>();
   readonly #splits = newList<RegionSplit>();
   readonly admin: StoreAdmin;
+  readonly autoSplits: AutoSplits;
   readonly merges: StoreMerges;
   readonly recovery: StoreRecovery;
   readonly #splitPeers: StoreSplits;
@@ -109,6 +111,7 @@ export class Store {
     const shared = { peers: this.#peers, tombstones: this.#tombstones, touched: this.#touched };
     this.merges = new StoreMerges(options, shared, state?.merges);
     this.admin = new StoreAdmin(options.sink, this.#peers, this.merges, () => this.#sweep());
+    this.autoSplits = new AutoSplits(this.#peers, state?.autoSplits);
     this.#snapshots = new SnapshotStreams(options, state?.snapshots);
     const { engines } = options;
     const create = (regionId: RegionId) => this.#startPeer(regionId);
@@ -285,7 +288,7 @@ export class Store {
       }
       this.#setTimer(name);
     } else if (name === SPLIT_TIMER) {
-      for (const peer of this.#peers.values()) peer.admin.checkSplit();
+      this.autoSplits.checkSizes();
       this.#setTimer(name);
     } else if (name === STALE_TIMER) {
       this.#findStalePeers();
@@ -618,6 +621,7 @@ export class Store {
       tombstones: this.#tombstones.save(),
       recovery: this.recovery.save(),
       splits: this.#splitPeers.save(),
+      autoSplits: this.autoSplits.save(),
       merges: this.merges.save(),
       snapshots: this.#snapshots.save(),
     };

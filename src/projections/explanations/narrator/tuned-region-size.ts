@@ -6,6 +6,7 @@ import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import { counted, duration } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { regionFill } from '../../topics/cluster/region-fill.ts';
+import { regionLimitWords } from '../../topics/cluster/region-limit.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
 import { tuneValueWords } from '../../topics/tune/tuning.ts';
 import { regionClaims } from './cluster-problems.ts';
@@ -52,6 +53,11 @@ export function regionSizeStory(world: World, at: Micros, change: TuneChange): T
   }
   const fullest = Math.max(...regions.map(({ id }) => regionFill(world, id)?.share ?? 0));
   const what = t('A Region now splits at {size}.', { size });
+  const heldBack = regions.find(({ id }) => regionFill(world, id)?.isHeldBack);
+  if (heldBack !== undefined) {
+    const then = regionLimitWords(heldBack.id);
+    return { narration: narrating('tuned', 'rest', claims)(what, then), settledAt: change.at };
+  }
   if (fullest >= 1 && at < change.at + CHECK_TIME) {
     const then = t('Each leader finds out at its next size check.');
     return { narration: narrating('tuned', 'wait', claims)(what, then), settledAt: Infinity };

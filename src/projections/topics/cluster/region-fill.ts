@@ -11,6 +11,7 @@ import type { RegionState } from '../../state/cluster.ts';
 import type { KeyVersions, LockRow, WriteRow } from '../../state/mvcc.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld, World } from '../../state/world.ts';
+import { isAtRegionLimit } from './region-limit.ts';
 
 export interface RegionFill {
   readonly count: number;
@@ -19,6 +20,8 @@ export interface RegionFill {
   readonly unit: 'keys' | 'rows' | 'bytes';
   /** `count` divided by `limit`. It can exceed 1, because the leader checks only now and then. */
   readonly share: number;
+  /** Set if the Region is due to split, but the cluster has as many Regions as it can have. */
+  readonly isHeldBack?: true;
 }
 
 /** Returns the measure that is nearer its limit, or null for an unknown Region. */
@@ -37,10 +40,12 @@ const fillsOf = untilChange((world) => {
     versions.set(store, byRegion);
   }
   const fills = new Map<RegionId, RegionFill>();
+  const isAtLimit = isAtRegionLimit(world);
   for (const state of Object.values(world.regions)) {
     const { id } = state.region;
     const store = newestStore(world, id);
-    fills.set(id, fillOf(world, state, store, versions.get(store)?.get(id) ?? []));
+    const fill = fillOf(world, state, store, versions.get(store)?.get(id) ?? []);
+    fills.set(id, isAtLimit && fill.share >= 1 ? { ...fill, isHeldBack: true } : fill);
   }
   return fills;
 });

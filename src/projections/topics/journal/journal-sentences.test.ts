@@ -109,10 +109,15 @@ const EXAMPLES: Partial<Record<JournalKind, readonly string[]>> = {
   'written-rule': ['`term > 1` is `2 > 1` here'],
 };
 
-/** Sentences that the UI rewords, because the engine's own wording would mislead the reader. */
+const AT_REGION_LIMIT =
+  'Region 7 cannot split, because a cluster can have at most 7 Regions. Merge Regions to make room, or raise the Region size so that fewer are needed.';
+
+/** Sentences that the UI rewords, because the engine's own wording would mislead the reader or lacks a remedy. */
 const REWORDED: Partial<Record<JournalKind, string>> = {
   'deadline-exceeded': 'the request waited too long to be answered in time',
   'expired-at-latch': 'the request waited too long for a key’s latch',
+  'no-room-to-split': AT_REGION_LIMIT,
+  'region-limit': AT_REGION_LIMIT,
   'nothing-to-split': 'PD knows no Region for the key yet.',
 };
 

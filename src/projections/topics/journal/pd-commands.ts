@@ -3,6 +3,7 @@
 import { phrase } from '../../../base/phrase.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed } from '../../state/format.ts';
+import { regionLimitWords } from '../cluster/region-limit.ts';
 import { andList, type SentenceEntry } from './sentence-entry.ts';
 import { mayAdvise, advice } from '../wording/advice.ts';
 
@@ -96,6 +97,10 @@ export const PD_COMMANDS = {
     // The engine asks for a key or Region here, but the UI always supplies one, so report the real cause instead. The
     // engine's text cannot be changed, because saved journals contain it.
     () => t('PD knows no Region for the key yet.'),
+  ],
+  'region-limit': [
+    'Region {} cannot split, because a cluster can have at most {} Regions.',
+    ([region, most]) => regionLimitWords(Number(region), Number(most)),
   ],
   'already-split': ([region, key]) =>
     phrase('Region {region} already begins at {key}.', { region, key }),

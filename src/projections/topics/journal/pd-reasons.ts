@@ -2,6 +2,7 @@
 
 import { phrase } from '../../../base/phrase.ts';
 import { t } from '../../../language/translate.ts';
+import { regionLimitWords } from '../cluster/region-limit.ts';
 import { andList, type SentenceEntry } from './sentence-entry.ts';
 
 // Untranslated: each pair starts with the engine's own text. A `phrase` must match that text word for word.
@@ -65,6 +66,10 @@ export const PD_REASONS = {
   'replica-may-be-needed': () => phrase('an unsafe recovery may need this replica'),
   'bad-split-count': ([most, count]) =>
     phrase('a split makes 1 to {most} Regions, not {count}', { most, count }),
+  'no-room-to-split': [
+    'Region {} cannot split, because a cluster can have at most {} Regions',
+    ([region, most]) => regionLimitWords(Number(region), Number(most)),
+  ],
   'bad-timestamp-count': ([count, most]) =>
     phrase('{count} timestamps: from 1 to {most} go', { count, most }),
   'timestamps-used-up': () => phrase('timestamps of this millisecond are used up'),

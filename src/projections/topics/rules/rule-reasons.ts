@@ -179,6 +179,8 @@ export const REASONS: Readonly<Record<string, () => string>> = {
     t('Otherwise chance differences between the stores would send leaders back and forth.'),
   'pd/balance-when-all-hot': () =>
     t('Otherwise heavy traffic would leave most balancers with nothing to move.'),
+  'pd/region-limit': () =>
+    t('Even an idle Region costs memory and time, and a browser tab has only so much of both.'),
   'raftstore/deadline-exceeded': () =>
     t('Otherwise every answer comes too late, and retries keep the store overloaded.'),
   'raftstore/report-full-disk': () =>

@@ -211,6 +211,8 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     t('PD relieves any busy store, but moves a hot Region only for a clear gain.'),
   'pd/balance-when-all-hot': () =>
     t('If most Regions are hot, any balancer may move one, as long as that evens out the load.'),
+  'pd/region-limit': () =>
+    t('PD allows a split only if the cluster stays within Loom’s limit of Regions.'),
   'pd/refit-replicas': () =>
     t(
       'When no free store can repair a placement rule, PD lets replicas change roles if that meets all rules.',

@@ -6,6 +6,8 @@ import { operatorOn } from '../../../projections/state/pd.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { valueIn } from '../../../projections/topics/clients/other-key-space.ts';
 import { commitOf, leaderOf, replicasOf } from '../../../projections/topics/cluster/selectors.ts';
+import { regionFill } from '../../../projections/topics/cluster/region-fill.ts';
+import { regionLimitWords } from '../../../projections/topics/cluster/region-limit.ts';
 import { mapped, mapRegions, regionAt } from '../../../projections/topics/cluster/region-map.ts';
 import { settingDescription } from '../../../projections/topics/cluster/setting-words.ts';
 import { progressWords } from '../../../projections/topics/pd/operator-words.ts';
@@ -60,6 +62,7 @@ export function regionFacts(world: World, id: RegionId): SelectionFacts | null {
   return {
     title: t('Region {region}', { region: id }),
     state: statusPhrase(world, id, world.at),
+    remark: regionFill(world, id)?.isHeldBack ? regionLimitWords(id) : null,
     parts: [
       { fields },
       { heads: [t('Store'), t('role'), t('term'), t('peer')], rows },

@@ -89,6 +89,7 @@ function partsOf(query: Query): ViewParts {
     limits: new StoreLimits(),
     setbacks: new Map(),
     splitAt: (region) => splitAt(query, region),
+    expectedRegions: () => Object.keys(pd.regions).length,
     broken: [...world.broken, ...lackedBy(editionAt(query, world.records))],
   };
 }

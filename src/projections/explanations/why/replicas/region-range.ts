@@ -1,9 +1,12 @@
-// Explains a Region's current key range: either the Region absorbed a neighbor, or its reads yield no good split key.
+// Explains a Region's current key range: the Region absorbed a neighbor, its reads yield no good split key, or the
+// cluster has no room for another Region.
 
 import { t } from '../../../../language/translate.ts';
 import { SECOND, type RegionId } from '../../../../tikv/ids.ts';
 import { rangesRead, splitKey } from '../../../../tikv/node/split-controller.ts';
 import { clock, shown } from '../../../state/format.ts';
+import { regionFill } from '../../../topics/cluster/region-fill.ts';
+import { isAtRegionLimit, regionLimitWords } from '../../../topics/cluster/region-limit.ts';
 import { leaderOf } from '../../../topics/cluster/selectors.ts';
 import { callId, type SendRecord } from '../../../topics/journal/calls.ts';
 import { during, having, newest, type Query } from '../../../topics/journal/search.ts';
@@ -51,8 +54,9 @@ const WINDOW_SECONDS = 3;
 /** The maximum number of those reads that are used to search for a split key. */
 const SAMPLE_MAX = 200;
 
-/** Explains why a Region with enough reads for a load-based split has no usable split key. Otherwise returns null. */
+/** Explains why a Region that is large enough or has enough reads for a split stays whole. Otherwise returns null. */
 function unsplitWords(query: Query, region: RegionId): string | null {
+  if (regionFill(query.world, region)?.isHeldBack) return regionLimitWords(region);
   const threshold = query.world.settings['split.qps-threshold'];
   if (threshold === 0) return null;
   const reads = recentReads(query, region);
@@ -61,7 +65,9 @@ function unsplitWords(query: Query, region: RegionId): string | null {
   );
   const rate = Math.floor(ranges.length / WINDOW_SECONDS);
   const step = Math.ceil(ranges.length / SAMPLE_MAX);
-  if (rate < threshold || splitKey(ranges.filter((_, i) => i % step === 0)) !== null) return null;
+  if (rate < threshold) return null;
+  if (splitKey(ranges.filter((_, i) => i % step === 0)) !== null)
+    return isAtRegionLimit(query.world) ? regionLimitWords(region) : null;
   const [hottest] = sharesOf(reads.flatMap(({ event }) => keysIn(event.message)));
   const { id: key = '', count = 0 } = hottest ?? {};
   const share = Math.round((100 * count) / ranges.length);

@@ -43,13 +43,14 @@ export interface ColumnHeadProps {
 }
 
 /** Alternative wordings of how full a Region is, from longest to shortest. */
-export function fillWordings({ count, limit, unit, share }: RegionFill): string[] {
+export function fillWordings({ count, limit, unit, share, isHeldBack }: RegionFill): string[] {
   const percent = t('{percent}% full', { percent: Math.floor(100 * Math.min(1, share)) });
   const amount = {
     keys: t('{count, number} of {limit, number} keys', { count, limit }),
     rows: t('{count, number} of {limit, number} rows', { count, limit }),
     bytes: percent,
   }[unit];
+  if (isHeldBack) return [t('{amount}: too many Regions to split', { amount }), amount, percent];
   if (share >= 1) return [t('{amount}: due to split', { amount }), amount, percent];
   const long =
     unit === 'bytes'
