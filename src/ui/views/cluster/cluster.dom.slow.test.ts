@@ -37,6 +37,7 @@ test('a click on a range opens its column, and a second click closes it', async 
 
   expect(await sizesAfter('f until t: open this Region')).toEqual(['marks', 'stacked', 'marks']);
   expect(openColumns(page)).toEqual(['f until t']);
+  expect(page.texts('.column-number')).toEqual(['Region 1001', 'Region 1']);
   expect(page.texts('[data-cell$=" 1005"] .key-tile b')).toEqual(['3', '3', '3']);
 
   expect(await sizesAfter('before f: open this Region')).toEqual(['stacked', 'marks', 'marks']);

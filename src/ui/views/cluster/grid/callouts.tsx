@@ -15,6 +15,7 @@ import type { ShapeProps } from '../parts/picture-shape.ts';
 import { LEAST_WIDTH } from './card-space.ts';
 import { COLUMN_HEAD } from './grid-layout.ts';
 import { lockedLabel } from './replica-note.tsx';
+import { StripeNumbers } from './stripe-numbers.tsx';
 
 interface Callout {
   readonly startKey: Bytes;
@@ -69,7 +70,7 @@ export function Callouts(props: ShapeProps & { readonly fullest: RegionId | null
     .map((box) => ({ ...box, width: box.width - 10 }));
   const left = boxIn(boxes, plan.stores[0] ?? '').x + plan.storeHead - 6;
   const callouts = calloutsOf(props, props.fullest).toSorted((a, b) => a.rank - b.rank);
-  return callouts.map(({ startKey, column, words, tone, isLock }, i) => {
+  const labels = callouts.map(({ startKey, column, words, tone, isLock }, i) => {
     const width = textWidth(words, 12, true) + (isLock ? 22 : 10);
     const center = column.x + column.width / 2;
     // A label may slide sideways, for as long as it still covers its own column.
@@ -98,4 +99,11 @@ export function Callouts(props: ShapeProps & { readonly fullest: RegionId | null
       </p>
     );
   });
+  const heads = props.layout.ranges.map(({ startKey }) => boxIn(boxes, idOf.column(startKey)));
+  return (
+    <>
+      {labels}
+      <StripeNumbers {...props} taken={[...taken, ...heads]} />
+    </>
+  );
 }

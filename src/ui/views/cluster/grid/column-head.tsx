@@ -1,5 +1,5 @@
-// Draws the head of a column: its key range, the meter that fills toward its split, and its state. A wide column also
-// names its Region, and numbers the entries of its logs.
+// Draws the head of a column: its Region's number and key range, the meter that fills toward its split, and its state.
+// A wide column also numbers the entries of its logs.
 
 import { memo, type ReactNode } from 'react';
 import type { Bytes } from '../../../../base/bytes.ts';
@@ -66,6 +66,23 @@ function nameOf(range: DrawnRange, { size, width }: CardSpace): { text: string; 
   return { text: fitting([...starts, ''], 11.5, width), size: 12 };
 }
 
+const idWordings = ({ region }: DrawnRange): string[] => [
+  t('Region {region}', { region }),
+  `${region}`,
+];
+
+/** The small line above a narrow column's keys, by which a reader finds the Region that a sentence names. */
+function numberOf(props: ColumnHeadProps): string {
+  const { range, space, hidesRegion } = props;
+  const ids = idWordings(range);
+  const isInState = space.size === 'marks' && stateWordings(props)[0] === ids[0];
+  if (hidesRegion || isInState) return '';
+  // Discs get the bare number, because the word would fit above only those with a short one.
+  return (
+    ids.slice(space.size === 'disc' ? 1 : 0).find((it) => textWidth(it, 12) <= space.width) ?? ''
+  );
+}
+
 function cutWordings({ cuts: [cut] }: DrawnRange): string[] {
   const key = cut === undefined ? null : borderText(cut, 12);
   return key === null ? [] : [t('cut before {key}', { key }), t('splitting')];
@@ -87,6 +104,7 @@ export const ColumnHead = memo(function ColumnHead(props: ColumnHeadProps): Reac
     remark?.words,
   ];
   const label = series(facts.flatMap((it) => it || []));
+  const number = isWide ? '' : numberOf(props);
   const box = { x: space.x, y: props.y, width: space.width, height: COLUMN_HEAD };
   return (
     <div
@@ -97,6 +115,7 @@ export const ColumnHead = memo(function ColumnHead(props: ColumnHeadProps): Reac
       title={label}
       data-size={space.size}
     >
+      {number && <p className="column-number">{number}</p>}
       <p className="column-title">
         {isOpen === null ? (
           <strong style={{ fontSize: name.size }}>{name.text}</strong>
@@ -280,17 +299,16 @@ function Ruler({
 }
 
 /** The one line of a column that has marks: its trouble, its id, that it is the fullest, or else its term. */
-function State({
+function stateWordings({
   range,
-  space,
   remark,
   isFullest,
   isPlain,
   isPointedAt,
   usualState,
-}: ColumnHeadProps): ReactNode {
-  const { region, fill, term } = range;
-  const ids = [t('Region {region}', { region }), `${region}`];
+}: ColumnHeadProps): string[] {
+  const { fill, term } = range;
+  const ids = idWordings(range);
   const id = isPointedAt ? ids : [];
   const cut = cutWordings(range);
   const percent = fill ? fillWordings(fill).slice(-1) : [];
@@ -300,10 +318,13 @@ function State({
   const usual = { term: isPlain ? percent : [t('term {term}', { term })], id: ids, nothing: [''] }[
     usualState
   ];
-  const wordings = [cut, remark ? [remark.words] : [], id, fullest, usual].find(
-    (it) => it.length > 0,
-  );
-  const { text, size } = fitted(wordings ?? [], [12, 14], space.width + 4);
+  return [cut, remark ? [remark.words] : [], id, fullest, usual].find((it) => it.length > 0) ?? [];
+}
+
+function State(props: ColumnHeadProps): ReactNode {
+  const { range, space, remark, isFullest, isPointedAt } = props;
+  const cut = cutWordings(range);
+  const { text, size } = fitted(stateWordings(props), [12, 14], space.width + 4);
   const tone =
     cut.length > 0
       ? 'replication'
