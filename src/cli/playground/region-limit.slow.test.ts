@@ -1,7 +1,7 @@
 // Tests that a program's splits over gRPC stop at the limit of Regions, and that it is told why.
 
 import { expect, onTestFinished, test } from 'vitest';
-import { regionLimitWords } from '../../projections/topics/cluster/region-limit.ts';
+import { regionLimitWords } from '../../projections/topics/wording/region-limit-words.ts';
 import { regionStart } from '../../testing/fixtures/many-regions.ts';
 import { testPlayground } from '../../testing/playground/test-playground.ts';
 import { REGIONS_MAX } from '../../tikv/pd/region-limit.ts';

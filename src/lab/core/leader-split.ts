@@ -2,7 +2,7 @@
 // asked PD for ids, which is too late for the command's answer.
 
 import type { World } from '../../projections/state/world.ts';
-import { regionLimitWords } from '../../projections/topics/cluster/region-limit.ts';
+import { regionLimitWords } from '../../projections/topics/wording/region-limit-words.ts';
 import type { Command } from '../../sim/command.ts';
 import { lackedBy } from '../../tikv/node/all-rules.ts';
 import { hasRoomFor } from '../../tikv/pd/region-limit.ts';

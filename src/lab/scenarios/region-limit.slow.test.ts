@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { linesForRegions, regionStart } from '../../testing/fixtures/many-regions.ts';
 import { labOf, labOfRecording, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { regionFill } from '../../projections/topics/cluster/region-fill.ts';
-import { regionLimitWords } from '../../projections/topics/cluster/region-limit.ts';
 import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
+import { regionLimitWords } from '../../projections/topics/wording/region-limit-words.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { REGIONS_MAX } from '../../tikv/pd/region-limit.ts';
 import { startInMemory } from '../in-memory/in-memory.ts';
@@ -51,6 +51,10 @@ test('splits by size fill the cluster exactly, then wait quietly until a merge m
       kind: 'too-many-regions',
       reason: regionLimitWords(id),
     });
+
+  expect(await lab.run('try split')).toMatchObject({
+    reason: expect.stringContaining('at most') as string,
+  });
 
   const [first, second] = mapRegions(lab.world);
   await runAll(lab, [`merge r${first!.id} r${second!.id}`, 'wait 4s']);

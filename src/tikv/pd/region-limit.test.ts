@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
-import { lackedBy } from '../node/all-rules.ts';
 import { boundOf } from '../raftstore/key-space.ts';
 import type { Region } from '../raftstore/region.ts';
 import { regionLimitReason, REGIONS_MAX } from './region-limit.ts';
@@ -146,9 +145,9 @@ test('commands count from when PD accepts them, and one that loses its room is c
   expect(near.pd.ended).toEqual(['admin-split-region: CANCELED']);
 });
 
-test('edition 6 has no limit', () => {
+test('without the rule, as before edition 7, there is no limit', () => {
   const near = new NearLimit(0);
-  near.pd.broken.rules = lackedBy(6);
+  near.pd.broken.rules = ['pd/region-limit'];
   expect(near.command(1)).toBeNull();
   expect(near.ask(2, 3)).toHaveLength(3);
 });

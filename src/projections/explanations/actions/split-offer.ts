@@ -6,6 +6,7 @@ import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
+import { isAtRegionLimit } from '../../topics/cluster/region-limit.ts';
 import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
 import { shown } from '../../state/format.ts';
 import { operatorOn } from '../../state/pd.ts';
@@ -31,6 +32,7 @@ import { canServe } from '../../topics/cluster/store-status.ts';
 import { changedLoad } from '../../topics/traffic/changed-load.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { advice } from '../../topics/wording/advice.ts';
+import { regionLimitWords } from '../../topics/wording/region-limit-words.ts';
 
 type KeyInSpace = Pick<KnownKey, 'space' | 'key'>;
 
@@ -89,6 +91,7 @@ function splitAt(
   const obstacle = pdObstacle(world) ?? regionObstacle(world, bound);
   if (obstacle !== null) return unavailable(obstacle);
   const region = regionAt(mapRegions(world), bound) ?? 0;
+  if (isAtRegionLimit(world)) return unavailable(regionLimitWords(region));
   if (operatorOn(world.pd, region)?.plan.kinds.includes('split'))
     return unavailable(t('Region {region} is still splitting.', { region }));
   const versionAtPd = world.pd.regions[region]?.region.epoch.version;

@@ -3,9 +3,9 @@
 import { phrase } from '../../../base/phrase.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed } from '../../state/format.ts';
-import { regionLimitWords } from '../cluster/region-limit.ts';
 import { andList, type SentenceEntry } from './sentence-entry.ts';
 import { mayAdvise, advice } from '../wording/advice.ts';
+import { regionLimitWords } from '../wording/region-limit-words.ts';
 
 // Untranslated: each pair starts with the engine's own text. A `phrase` must match that text word for word.
 export const PD_COMMANDS = {

@@ -2,7 +2,7 @@
 
 import { phrase } from '../../../base/phrase.ts';
 import { t } from '../../../language/translate.ts';
-import { regionLimitWords } from '../cluster/region-limit.ts';
+import { regionLimitWords } from '../wording/region-limit-words.ts';
 import { andList, type SentenceEntry } from './sentence-entry.ts';
 
 // Untranslated: each pair starts with the engine's own text. A `phrase` must match that text word for word.

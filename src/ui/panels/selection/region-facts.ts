@@ -7,7 +7,6 @@ import type { World } from '../../../projections/state/world.ts';
 import { valueIn } from '../../../projections/topics/clients/other-key-space.ts';
 import { commitOf, leaderOf, replicasOf } from '../../../projections/topics/cluster/selectors.ts';
 import { regionFill } from '../../../projections/topics/cluster/region-fill.ts';
-import { regionLimitWords } from '../../../projections/topics/cluster/region-limit.ts';
 import { mapped, mapRegions, regionAt } from '../../../projections/topics/cluster/region-map.ts';
 import { settingDescription } from '../../../projections/topics/cluster/setting-words.ts';
 import { progressWords } from '../../../projections/topics/pd/operator-words.ts';
@@ -16,6 +15,7 @@ import { detailedStatusOf } from '../../../projections/topics/raft/replica-statu
 import { roleLabel } from '../../../projections/topics/raft/replica-words.ts';
 import { statusPhrase } from '../../../projections/topics/status/status-words.ts';
 import { versionsOfKey } from '../../../projections/topics/transactions/key-lookup.ts';
+import { regionLimitWords } from '../../../projections/topics/wording/region-limit-words.ts';
 import { storeNode, type RegionId } from '../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
