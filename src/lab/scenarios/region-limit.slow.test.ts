@@ -1,8 +1,9 @@
-// Tests whole clusters at the real limit of Regions: splits by size and by hand, merges, and an older cluster.
+// Tests whole clusters at the real limit of Regions: splits by size, by load and by hand, merges, and an older cluster.
 
 import { expect, test } from 'vitest';
 import { linesForRegions, regionStart } from '../../testing/fixtures/many-regions.ts';
 import { labOf, labOfRecording, runAll } from '../../testing/harness/drivers/lab-of.ts';
+import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import { regionFill } from '../../projections/topics/cluster/region-fill.ts';
 import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
 import { regionLimitWords } from '../../projections/topics/wording/region-limit-words.ts';
@@ -80,6 +81,19 @@ test('leaders that all ask at once get only the room that is left, also after PD
     ({ region, splitAsked }) => splitAsked?.version === region.epoch.version,
   );
   expect(pending).toEqual([]);
+}, 300_000);
+
+test('a split by load is refused by a new leader of a PD group too', async () => {
+  const lab = await labOf(7, {
+    stores: 1,
+    settings: { 'pd.members': 3, 'split.qps-threshold': 2 },
+  });
+  // A group needs over a second to commit each batch's Regions.
+  await runAll(lab, ['wait 3s', ...linesForRegions(REGIONS_MAX, '1500ms')]);
+  await runAll(lab, [`kill ${pdLeader(lab.world)}`, 'wait 8s']);
+  for (let i = 0; i < 13; i++) await runAll(lab, ['get x', 'get z', 'wait 1s']);
+  expect(countOf(lab)).toBe(REGIONS_MAX);
+  expect(JSON.stringify(await lab.run('why r1'))).toContain(regionLimitWords(1));
 }, 300_000);
 
 test('a larger cluster of edition 6 replays and goes on, but splits no further', async () => {

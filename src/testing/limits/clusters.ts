@@ -84,7 +84,7 @@ export const CLUSTERS: Trials = {
   },
   'Regions. Then no Region splits, but writes go on': {
     split: consoleTrial((n) => [...linesForRegions(n - 1), 'split z']),
-    'split-at-leader': consoleTrial(linesForRegions),
+    'split-at-leader': consoleTrial((n) => linesForRegions(n)),
   },
   'Virtual time': {
     wait: consoleTrial((ms) => [

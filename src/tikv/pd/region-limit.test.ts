@@ -145,6 +145,21 @@ test('commands count from when PD accepts them, and one that loses its room is c
   expect(near.pd.ended).toEqual(['admin-split-region: CANCELED']);
 });
 
+test('PD plans a split for a placement rule only if the limit allows it', () => {
+  const near = new NearLimit(0);
+  const rules = [{ role: 'voter', count: 1, constraints: [] }] as const;
+  const range = { space: 'raw', from: `${nameAt(0)}m`, to: nameAt(1) } as const;
+  expect(near.pd.ask({ type: 'set-rules', group: 'a', rules, ...range })).toBeNull();
+  const planned = () => near.pd.events.filter(({ type }) => type === 'pd/operator-created');
+  near.pd.pass(500);
+  expect(planned()).toEqual([]);
+  near.pd.broken.rules = ['pd/region-limit'];
+  near.pd.reboot();
+  for (const region of near.regions) near.report(region);
+  near.pd.pass(500);
+  expect(planned()).toMatchObject([{ operator: { desc: 'rule-split-region' } }]);
+});
+
 test('without the rule, as before edition 7, there is no limit', () => {
   const near = new NearLimit(0);
   near.pd.broken.rules = ['pd/region-limit'];
