@@ -5,6 +5,8 @@ import { root } from './project.mjs';
 
 const DOWNLOADS = join(root, 'src/browser/protocol/downloads.ts');
 const WORKER_URL = /new URL\('([^']+\.worker\.ts)', import\.meta\.url\)/g;
+/** Vite lists this script for preloading, although it removes it, because it only imports style sheets. */
+const STYLES_SCRIPT = /\/styles-[\w-]{8}\.js$/;
 const WORKER = /\/(?:conductor|node)\.worker\.ts$/;
 
 /**
@@ -164,7 +166,7 @@ export function pageParts() {
             // importer has already loaded.
             const loaded = new Set([hostId]);
             for (const name of loaded) for (const next of imports.get(name) ?? []) loaded.add(next);
-            return [...new Set([file, ...files])].filter((name) => !loaded.has(name));
+            return [...new Set([file, ...files])].filter((name) => !loaded.has(name) && !STYLES_SCRIPT.test(name));
           },
         },
       },
