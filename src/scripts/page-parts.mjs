@@ -166,7 +166,9 @@ export function pageParts() {
             // importer has already loaded.
             const loaded = new Set([hostId]);
             for (const name of loaded) for (const next of imports.get(name) ?? []) loaded.add(next);
-            return [...new Set([file, ...files])].filter((name) => !loaded.has(name) && !STYLES_SCRIPT.test(name));
+            return [...new Set([file, ...files])].filter(
+              (name) => !loaded.has(name) && !STYLES_SCRIPT.test(name),
+            );
           },
         },
       },

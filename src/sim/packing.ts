@@ -5,7 +5,7 @@ import { NONE, pushed } from '../base/lists.ts';
 import { interned } from '../base/memoize.ts';
 
 export interface Packed {
-  readonly words: Int32Array;
+  readonly words: Int32Array<ArrayBuffer>;
   /** The non-integer values, as a JSON array. */
   readonly parts: string;
 }

@@ -8,7 +8,7 @@ import { beginWork } from './pending-work.ts';
 
 /** One end of a channel: a worker, a worker's global scope, or a message port. */
 export interface Port {
-  postMessage(message: unknown): void;
+  postMessage(message: unknown, options?: StructuredSerializeOptions): void;
   addEventListener(type: 'message', listener: (event: MessageEvent) => void): void;
   start?(): void;
 }

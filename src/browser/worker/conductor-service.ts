@@ -121,10 +121,11 @@ class ConductorService {
     this.#spawn = spawn;
     this.#connect = options.connect ?? ((address) => new WebSocket(address));
     this.#cluster = new RunningCluster({
-      post: (event) =>
-        port.postMessage(
-          event.news === 'records' ? { ...event, batch: packRecords(event.batch) } : event,
-        ),
+      post(event) {
+        if (event.news !== 'records') return port.postMessage(event);
+        const batch = packRecords(event.batch);
+        return port.postMessage({ ...event, batch }, { transfer: [batch.words.buffer] });
+      },
       locks,
       loom,
       build,

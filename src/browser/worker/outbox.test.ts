@@ -105,3 +105,15 @@ test('the page is told when a call runs long, and when it ends', () => {
   outbox.flush(70);
   expect(rushes).toEqual([true, true, false, false]);
 });
+
+test('a frame’s step is one batch, and counts as a long call only if it takes long', () => {
+  const { outbox, posted, wait } = setUp();
+  outbox.setInFrame(true);
+  outbox.take(Array.from({ length: 15_000 }, (_, n) => record(n)));
+  wait(200);
+  outbox.take([record(15_000)]);
+  expect([posted, outbox.rushes]).toEqual([[], false]);
+  wait(200);
+  outbox.take([record(15_001)]);
+  expect([posted, outbox.rushes]).toEqual([['15002@150010'], true]);
+});

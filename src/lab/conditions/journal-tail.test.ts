@@ -93,3 +93,12 @@ test('the tail stays within one size limit and keeps rare records, however many 
   expect(tail.ofType('often 0').length).toBeGreaterThan(3000);
   expect(tail.matches('often 39', null)).toMatchObject({ count: 10_000, last: { n: 400_000 } });
 });
+
+test('large records are kept by their size, and do not push out the small ones', () => {
+  const tail = tailOf(1000);
+  const event = { type: 'node/resumed', node: 'x'.repeat(2 ** 20) } as const;
+  for (let n = 1000; n < 2000; n++) tail.take({ ...record(n), event });
+  expect(tail.since(0).length).toBeLessThan(65);
+  expect(tail.ofType('node/resumed').length).toBeLessThan(150);
+  expect(tail.ofType('node/paused')).toHaveLength(10);
+});

@@ -44,7 +44,9 @@ export class WorldHistory {
   }
 
   /** The earliest moment that can be shown, as a record count and a time, or null. `oldest` is the first retained record. */
-  begins(oldest: JournalRecord | undefined): { readonly records: number; readonly at: Micros } | null {
+  begins(
+    oldest: JournalRecord | undefined,
+  ): { readonly records: number; readonly at: Micros } | null {
     const first = oldest?.n ?? this.#keyframes[0]?.records ?? 0;
     if (first === 0) return { records: 0, at: oldest?.at ?? 0 };
     this.forgetBefore(first);

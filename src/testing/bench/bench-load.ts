@@ -1,5 +1,6 @@
 // Benchmarks an open page under a steady load: how fast it runs, and whether its memory levels off.
 
+import { execFileSync } from 'node:child_process';
 import { sum } from 'd3';
 import type { Browser, CDPSession, Page } from 'playwright';
 import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
@@ -10,12 +11,14 @@ import type { SlowSite } from './slow-site.ts';
 
 const MINUTES = [2, 10, 20, 30, 45, 60];
 
+const MEMORY_LOAD = process.env['LOOM_MEMORY_LOAD'] ?? 'requests transfers 5/s';
+
 type WithLab = typeof globalThis & { lab: BrowserLab };
 
 export const measureMemory = (rounds: number): Promise<Measurement[]> => inTurns(rounds, memoryOf);
 export const measureLoad = (rounds: number): Promise<Measurement[]> => inTurns(rounds, speedOf);
 
-async function loadedPage(browser: Browser, site: SlowSite): Promise<Page> {
+async function loadedPage(browser: Browser, site: SlowSite, load: string): Promise<Page> {
   const page = await browser.newPage({
     viewport: { width: 1440, height: 900 },
     serviceWorkers: 'block',
@@ -25,13 +28,13 @@ async function loadedPage(browser: Browser, site: SlowSite): Promise<Page> {
   await page.locator('.stage [data-node]').first().waitFor();
   await page.getByRole('button', { name: 'Workbench' }).first().click();
   await page.locator('.bench').waitFor();
-  await page.evaluate(() => (globalThis as WithLab).lab.run('load uniform 10/s'));
+  await page.evaluate((line) => (globalThis as WithLab).lab.run(line), load);
   return page;
 }
 
 /** Measures a build's speed. All builds are timed over the same span of virtual time, because the cluster grows under load. */
 async function speedOf(browser: Browser, build: string, site: SlowSite): Promise<Measurement[]> {
-  const page = await loadedPage(browser, site);
+  const page = await loadedPage(browser, site, 'load uniform 10/s');
   const session = await browser.newBrowserCDPSession();
   const from = await page.evaluate(playTo, 20_000);
   const before = await processorSeconds(session);
@@ -42,11 +45,13 @@ async function speedOf(browser: Browser, build: string, site: SlowSite): Promise
 }
 
 async function memoryOf(browser: Browser, build: string, site: SlowSite): Promise<Measurement[]> {
-  const page = await loadedPage(browser, site);
+  const page = await loadedPage(browser, site, MEMORY_LOAD);
   const session = await browser.newBrowserCDPSession();
   const figures: Measurement[] = [];
   for (const minutes of MINUTES) {
     await page.evaluate(playTo, minutes * 60_000);
+    const tab = await tabMegabytes(session);
+    figures.push({ name: `${build}: the tab after ${minutes} minutes`, value: tab, unit: 'MB' });
     for (const kind of ['page', 'worker']) {
       const name = `${build}: ${kind} memory after ${minutes} minutes`;
       figures.push({ name, value: await heapsOf(session, [kind]), unit: 'MiB' });
@@ -66,6 +71,14 @@ async function playTo(ms: number): Promise<number> {
   while ((await lab.now()) < ms) await new Promise((done) => setTimeout(done, 100));
   await lab.stop();
   return lab.now();
+}
+
+/** Returns the resident memory of the largest tab, with its workers and its uncollected garbage. It needs `ps`. */
+export async function tabMegabytes(session: CDPSession): Promise<number> {
+  const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+  const ids = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
+  const sizes = execFileSync('ps', ['-o', 'rss=', '-p', ids.join()], { encoding: 'utf8' });
+  return Math.max(...sizes.trim().split(/\s+/).map(Number)) / 1000;
 }
 
 /** Returns the total heap size, in MiB, of all DevTools targets of these types. */

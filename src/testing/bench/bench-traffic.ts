@@ -54,7 +54,7 @@ export const measureRequests = (rounds: number): Promise<Measurement[]> =>
       .map((first) => ({ ...first, value: percentile(valuesOf(first.name), 50) }));
   });
 
-async function run(page: Page, ...lines: string[]): Promise<void> {
+export async function run(page: Page, ...lines: string[]): Promise<void> {
   for (const line of lines) {
     const answer = await page.evaluate((it) => window.lab.run(it), line);
     if (!answer.ok) throw new Error(`${line}: ${answer.reason}`);
@@ -89,7 +89,7 @@ const openRequestsPage = (browser: Browser, choice: string): Promise<Page> =>
   ]);
 
 /** Measures speed and CPU cost over this many virtual seconds. */
-async function watch(browser: Browser, page: Page, seconds: number): Promise<Measurement[]> {
+export async function watch(browser: Browser, page: Page, seconds: number): Promise<Measurement[]> {
   const session = await browser.newBrowserCDPSession();
   const before = await processorSeconds(session);
   const from = await now(page);
@@ -110,7 +110,7 @@ async function watch(browser: Browser, page: Page, seconds: number): Promise<Mea
   ];
 }
 
-const withPrefix = (prefix: string, figures: readonly Measurement[]): Measurement[] =>
+export const withPrefix = (prefix: string, figures: readonly Measurement[]): Measurement[] =>
   figures.map((figure) => ({ ...figure, name: `${prefix}: ${figure.name}` }));
 
 async function atTopRate(browser: Browser): Promise<Measurement[]> {

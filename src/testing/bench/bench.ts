@@ -12,6 +12,7 @@ import { measureLoad, measureMemory } from './bench-load.ts';
 import { measureFirstScreen } from './bench-first-screen.ts';
 import { measureHistories, measureHistoriesInPage } from './bench-histories.ts';
 import { measureMvcc } from './bench-mvcc.ts';
+import { measureRegions } from './bench-regions.ts';
 import { measureRequests, measureTrafficPage } from './bench-traffic.ts';
 import { measureTxn } from './bench-txn.ts';
 import { measurePage, measureReload, measureFrames } from './bench-page.ts';
@@ -38,6 +39,7 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Measurement[]>>
   laptop: measureLaptop,
   load: measureLoad,
   memory: measureMemory,
+  regions: measureRegions,
   traffic: measureTrafficPage,
   requests: measureRequests,
   steps: measureSteps,
@@ -72,7 +74,10 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
              a first visit at 1.6 Mbit/s and 150 ms, in turns with the built page in LOOM_OLD_DIST if that is set
   laptop     the processor time of an idle and a paused page, in the same turns
   load       the speed of a page that draws a steady load, in the same turns
-  memory     the heaps of a page and its workers during a virtual hour of load, in the same turns
+  memory     the heaps of a page and its workers during a virtual hour of LOOM_MEMORY_LOAD (requests transfers 5/s), in
+             the same turns
+  regions    an idle page with each of LOOM_REGIONS (8,64,512 and the limit): processor time, memory, also for
+             LOOM_REGIONS_MINUTES (0) more, and clicks, in the same turns
   traffic    Traffic on six stores, once: speed and controls at 200 a second for LOOM_TRAFFIC_SECONDS (30); then memory, a reload
              and going back after LOOM_TRAFFIC_MINUTES (10) at LOOM_TRAFFIC_SPEED (1s), for each of LOOM_TRAFFIC_KEYS (all,growing,one)
   steps      the Transactions tab: from a press to the frame that draws its result

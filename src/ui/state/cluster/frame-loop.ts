@@ -1,17 +1,17 @@
 // The page's single animation loop. Each frame advances the session, notifies the stage (the main picture) and runs the
 // animations. Panels are notified about twelve times a second. No frames are requested while time is stopped and
 // nothing changes. The loop has two cheaper modes, in which a timer advances the session:
-// - Idling, while only dots move, for heartbeats or Requests. Records are drawn once, the mere passing of time a few
-//   times a second, and the browser's compositor moves the dots.
+// - Idling, while nothing moves but the dots of heartbeats or Requests. Records are drawn once, the mere passing of
+//   time a few times a second, and the browser's compositor moves the dots.
 // - Batching, under heavy load. Only a change, such as a command's records or a move into the past, gets a frame. A
 //   demo that is filmed frame by frame never batches.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
-import { isVeryLarge } from '../../../projections/topics/cluster/selectors.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { reportFailure, useViewer } from '../selection/viewer-store.ts';
 import { BATCH_MS, isTooFast, idleDelayMs } from './idle-delay.ts';
+import { redrawDelay, stageKeepsUp } from './redraw-delay.ts';
 import type { WorldSource } from './world-source.ts';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 
@@ -19,16 +19,6 @@ import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 export type FrameListener = (now: Micros, wallMs: number) => void;
 
 const PANELS_EVERY_MS = 80;
-/** Above this speed no messages are drawn, and the stage updates only as often as the panels. */
-const STAGE_SPEED_MAX: Micros = 2_000_000;
-/** The redraw interval while fast-forwarding, when nobody can follow the picture and frames only slow the engine. */
-const RUSH_EVERY_MS = 500;
-/** The redraw interval while a recording is replayed to its end, when only the progress is of interest. */
-const RERUN_EVERY_MS = 2000;
-/** The redraw interval at top speed. It is shorter than when fast-forwarding, because the user is watching. */
-const TOP_SPEED_EVERY_MS = 200;
-/** The redraw interval of a very large cluster under a stream of commands, each of which would get a slow frame. */
-const VERY_LARGE_EVERY_MS = 150;
 
 /** Drawing continues for this long after the last change, so that every transition can finish. */
 const REST_AFTER_MS = 1000;
@@ -82,24 +72,23 @@ export function onFrame(listener: FrameListener): () => void {
   return () => listeners.delete(listener);
 }
 
-function stageKeepsUp(session: Session): boolean {
-  const { speed } = session.state();
-  return speed !== 'max' && speed <= STAGE_SPEED_MAX;
-}
-
-/** The delay between redraws, or 0 if every frame is drawn. */
-function redrawDelay(session: Session, world: WorldSource, hasNews: boolean): number {
-  const { phase, speed } = session.state();
-  if (session.rushes()) return phase.name === 'rerunning' ? RERUN_EVERY_MS : RUSH_EVERY_MS;
-  if (!stageKeepsUp(session) && isTooFast(session, world)) return TOP_SPEED_EVERY_MS;
-  if (session.runsByItself()) return speed === 'max' ? TOP_SPEED_EVERY_MS : 0;
-  return hasNews && isVeryLarge(world.live) ? VERY_LARGE_EVERY_MS : 0;
-}
-
 /** Skips CSS transitions, as redraws are too far apart while fast-forwarding. `finish` throws on infinite animations. */
 function finishAnimations(): void {
   for (const animation of document.getAnimations())
     if (animation.effect?.getTiming().iterations !== Infinity) animation.finish();
+}
+
+/** Tells the session whether the page is visible, and redraws when the window or a font changes. */
+function followPage(session: Session, signal: AbortSignal): void {
+  const onVisibility = (): void => {
+    session.setVisible(document.visibilityState === 'visible');
+    wakeFrameLoop();
+  };
+  document.addEventListener('visibilitychange', onVisibility, { signal });
+  addEventListener('pagehide', () => session.setVisible(false), { signal });
+  addEventListener('pageshow', onVisibility, { signal });
+  addEventListener('resize', wakeFrameLoop, { signal });
+  document.fonts.addEventListener('loadingdone', wakeFrameLoop, { signal });
 }
 
 /** Runs the loop until the returned function is called. Errors are reported on the page, and the cluster keeps running. */
@@ -211,18 +200,9 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     const isActive = isPlaying() || wallMs - changedAt <= REST_AFTER_MS;
     if (batching ? world.looking?.replaying : isActive) wake();
   };
-  const onVisibility = () => {
-    session.setVisible(document.visibilityState === 'visible');
-    wakeFrameLoop();
-  };
-  const onPageHide = () => session.setVisible(false);
   const controller = new AbortController();
   const { signal } = controller;
-  document.addEventListener('visibilitychange', onVisibility, { signal });
-  addEventListener('pagehide', onPageHide, { signal });
-  addEventListener('pageshow', onVisibility, { signal });
-  addEventListener('resize', wakeFrameLoop, { signal });
-  document.fonts.addEventListener('loadingdone', wakeFrameLoop, { signal });
+  followPage(session, signal);
   // Wake the loop whenever the session's state, its records or `lookBack` change. A frame depends on nothing else.
   const unsubscribers = [
     addPlayer(isPlaying),
