@@ -27,6 +27,7 @@ async function setUp(seed: number): Promise<FrameContext> {
     underWay,
     judging: new Judging(() => new InvariantMonitor()),
     goal: null,
+    hasCommand: () => false,
   };
 }
 
@@ -120,4 +121,12 @@ test('at maximum speed, time stops while every node is down', async () => {
   const { now } = conductor;
   await pumpMax(context, performance.now.bind(performance));
   expect(conductor.now).toBe(now);
+});
+
+test('a waiting command ends a step early', async () => {
+  const context = await setUp(1);
+  const hasCommand = () => context.conductor.now >= 500_000;
+  await pumpStep({ ...context, hasCommand }, { by: 2_000_000, idleBy: 2_000_000 });
+  expect(context.conductor.now).toBeGreaterThanOrEqual(500_000);
+  expect(context.conductor.now).toBeLessThan(700_000);
 });

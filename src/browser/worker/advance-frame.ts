@@ -14,10 +14,12 @@ export interface FrameContext extends Readonly<
   readonly conductor: Conductor;
   /** The condition that time is advancing toward, if any. Time stops when it is met or times out. */
   readonly goal: WatchedGoal | null;
+  /** Whether a command is waiting. It ends the step early, because a large cluster's step takes a noticeable time. */
+  readonly hasCommand: () => boolean;
 }
 
-/** How a frame's step ended: normally (`went`), at the end of a playback or wait (`there`), or at an invariant violation. */
-type End = 'went' | 'there' | 'promise-broken';
+/** How a frame's step ended: normally (`went`), at the end of a playback or wait (`there`), or early for a violation or a command. */
+type End = 'went' | 'there' | 'interrupted';
 
 /** Advances time by one frame's step. Returns true if a playback or wait has ended. */
 export async function pumpStep(context: FrameContext, { by, idleBy }: FrameStep): Promise<boolean> {
@@ -81,16 +83,17 @@ async function advance(context: FrameContext, to: Micros): Promise<End> {
   const isViolated = () => judging.violations.length > violationsBefore;
   if (goal !== null) {
     if (await advanceToGoal(conductor, goal, to, isViolated)) return 'there';
-    return isViolated() ? 'promise-broken' : 'went';
+    return isViolated() ? 'interrupted' : 'went';
   }
   if (playback === null) {
     const grain = judging.hasBrokenRule ? 'input' : 'window';
-    return (await conductor.advance(to, isViolated, grain)) ? 'promise-broken' : 'went';
+    const mustStop = () => isViolated() || context.hasCommand();
+    return (await conductor.advance(to, mustStop, grain)) ? 'interrupted' : 'went';
   }
   while (conductor.now < to) {
     const next = judging.hasBrokenRule ? Math.min(to, conductor.now + WATCHED_CHUNK) : to;
     if (await playback.advance(next)) return 'there';
-    if (isViolated()) return 'promise-broken';
+    if (isViolated()) return 'interrupted';
   }
   return 'went';
 }

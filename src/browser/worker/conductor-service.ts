@@ -531,7 +531,8 @@ class ConductorService {
         if (onlyToGoal && running.shown === null) return false;
         const { playback } = running;
         const goal = running.shown?.goal ?? null;
-        const context = { conductor: lab.conductor, playback, underWay, judging, goal };
+        const hasCommand = (): boolean => this.#activeCalls > 0;
+        const context = { conductor: lab.conductor, playback, underWay, judging, goal, hasCommand };
         return step === 'max' ? pumpMax(context, () => performance.now()) : pumpStep(context, step);
       });
       if (ended) goLive(running);

@@ -39,7 +39,15 @@ async function setUp(): Promise<FrameContext & { readonly world: World }> {
     },
   });
   await conductor.advance(4_000_000);
-  return { conductor, playback: null, underWay: new Activity(), judging, goal: null, world };
+  return {
+    conductor,
+    playback: null,
+    underWay: new Activity(),
+    judging,
+    goal: null,
+    hasCommand: () => false,
+    world,
+  };
 }
 
 /** Runs up to `most` page frames, until an invariant is violated. */

@@ -203,7 +203,14 @@ export class PlaygroundFollower implements Upstream {
         return Promise.resolve();
       });
     }
-    const context = { conductor, playback: this.#playback, underWay, judging, goal: null };
+    const context = {
+      conductor,
+      playback: this.#playback,
+      underWay,
+      judging,
+      goal: null,
+      hasCommand: () => false,
+    };
     const isDone = await lab.serve(
       () => cluster.running === copy && pumpMax(context, () => performance.now()),
     );

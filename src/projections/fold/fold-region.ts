@@ -17,7 +17,8 @@ import type { World } from '../state/world.ts';
 export function putReplica(world: World, replica: Replica): void {
   const { store, region } = replica;
   const all = own(world, world, 'replicas');
-  all[store] = { ...all[store], [region]: replica };
+  all[store] ??= {};
+  own(world, all, store)[region] = replica;
 }
 
 /** Creates a follower replica with an empty log. */

@@ -39,6 +39,17 @@ function useStory(claims = NO_CLAIMS): StoryRow[] {
 const newestUserRow = (rows: readonly StoryRow[]): StoryRow | undefined =>
   rows.find(({ own }) => own.length > 0);
 
+/** Gives each row a key that survives the arrival of new rows and the loss of old ones, so that React leaves it alone. */
+function keysOf(rows: readonly StoryRow[]): string[] {
+  const counts = new Map<string, number>();
+  return rows.map(({ kind, record, at }) => {
+    const name = `${kind} ${record ?? at}`;
+    const count = counts.get(name) ?? 0;
+    counts.set(name, count + 1);
+    return `${name} ${count}`;
+  });
+}
+
 /** `claims` are the facts that the headline above already reports, which the list leaves out. */
 export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): ReactNode {
   const live = useLive();
@@ -50,12 +61,13 @@ export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): R
     rows.find(({ at, record }) => record === chosen && at === (shownAt ?? live.source.liveAt())) ??
     rows.find(({ at }) => shownAt !== undefined && at <= shownAt);
   const newest = newestUserRow(rows);
+  const keys = keysOf(rows);
   if (rows.length === 0) return <p className="panel-empty">{t('Nothing has happened yet.')}</p>;
   return (
     <ol className="story" aria-label={t('Story')}>
       {rows.map((row, i) => (
         <Row
-          key={rows.length - i}
+          key={keys[i]}
           row={row}
           isCurrent={row === current}
           isLater={shownAt !== undefined && row.at > shownAt}

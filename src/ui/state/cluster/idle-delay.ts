@@ -18,7 +18,7 @@ const LONGEST_MS = 300;
 /** The maximum virtual time per sleep, so that a message sent during one is still visible for most of its path. */
 const UNSEEN_MAX: Micros = 10_000;
 
-/** The real time between steps that change most cards. Keep it short, because a command has to wait for the step. */
+/** The real time between steps that change most cards, or at a speed at which no message can be followed. */
 export const BATCH_MS = 200;
 
 const hasAllLeaders = (world: World): boolean =>
