@@ -1,6 +1,5 @@
 // Tests the page's copy of the journal, and how it notifies listeners.
 import { expect, test } from 'vitest';
-import { packRecords } from '../../sim/packed-records.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { RECORDS_KEPT } from '../protocol/session-types.ts';
 import { PageJournal } from './page-journal.ts';
@@ -70,19 +69,4 @@ test('large records are kept by their size, also among the older ones', () => {
   expect(journal.kept.length).toBeLessThan(230);
   expect(journal.kept.at(-1)?.n).toBe(999);
   expect([...journal.older.values()].flat()).toEqual([]);
-});
-
-test('batches that arrive packed give the same records as those that do not', () => {
-  const [packed, plain] = [new PageJournal(), new PageJournal()];
-  let next = 0;
-  for (const count of [3, 90_000, 7, 0, 90_000, 90_000, 2, 40_000, 500]) {
-    const batch = records(next, count);
-    next += count;
-    packed.append(batch, next, packRecords(batch));
-    plain.append(batch, next);
-    expect(packed.oldest).toEqual(plain.kept[0]);
-  }
-  expect(packed.older).toEqual(plain.older);
-  expect(packed.kept.length).toBe(next - packed.oldest!.n);
-  expect(packed.kept.every(({ n }, i) => n === plain.kept[i]?.n)).toBe(true);
 });

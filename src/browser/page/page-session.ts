@@ -149,12 +149,11 @@ export class PageSession implements Session {
           : this.#journal.rewind(event.begin, event.shared);
       case 'records': {
         // A batch with `words` is still packed for transfer between threads.
-        const [batch, packed] =
-          'words' in event.batch ? [unpackRecords(event.batch), event.batch] : [event.batch];
+        const batch = 'words' in event.batch ? unpackRecords(event.batch) : event.batch;
         this.#drawn = this.#drawn && batch.length === 0 && !this.#isInLongCall;
         this.#isInLongCall = event.rushes === true;
         this.#acknowledge(batch.length);
-        return this.#journal.append(batch, event.reached, packed);
+        return this.#journal.append(batch, event.reached);
       }
       default:
         // Ignore RPC responses, which arrive on the same port.
@@ -247,7 +246,6 @@ export class PageSession implements Session {
   };
   readonly onRecords: Session['onRecords'] = (listener) => this.#journal.listen(listener);
   readonly kept: Session['kept'] = () => this.#journal.kept;
-  readonly oldestKept: Session['oldestKept'] = () => this.#journal.oldest;
   readonly older: Session['older'] = () => this.#journal.older;
 
   readonly noteDriven = (): void => void (this.#timesDriven += 1);

@@ -336,8 +336,6 @@ export interface Session {
   onRecords(listener: RecordListener): () => void;
   /** Returns the buffered records, in order and without gaps. At least the newest 200,000 are kept. */
   kept(): readonly JournalRecord[];
-  /** The first of `kept`. Prefer this in every frame, because `kept` has to unpack the records. */
-  oldestKept(): JournalRecord | undefined;
   /** Returns the last few records of each type from before those of `kept`. */
   older(): ReadonlyMap<string, readonly JournalRecord[]>;
 

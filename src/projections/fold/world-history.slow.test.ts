@@ -91,7 +91,7 @@ describe('past worlds', async () => {
 
   test('once old records are dropped, the past begins at a keyframe and is exact from there', () => {
     const kept = records.slice(2500);
-    const begins = must(past.begins(kept[0]), 'a beginning');
+    const begins = must(past.begins(kept), 'a beginning');
     expect(begins.records).toBeGreaterThanOrEqual(2500);
     expect(begins.records).toBeLessThan(2500 + 2500);
     const count = begins.records + 700;

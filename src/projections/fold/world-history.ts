@@ -43,12 +43,10 @@ export class WorldHistory {
     this.#spacing = Math.max(SPACING, SPACING_PER_REGION * regionCount(world));
   }
 
-  /** The earliest moment that can be shown, as a record count and a time, or null. `oldest` is the first retained record. */
-  begins(
-    oldest: JournalRecord | undefined,
-  ): { readonly records: number; readonly at: Micros } | null {
-    const first = oldest?.n ?? this.#keyframes[0]?.records ?? 0;
-    if (first === 0) return { records: 0, at: oldest?.at ?? 0 };
+  /** The earliest moment that can be shown, as a record count and a time, or null if there is none. */
+  begins(records: RetainedRecords): { readonly records: number; readonly at: Micros } | null {
+    const first = records[0]?.n ?? this.#keyframes[0]?.records ?? 0;
+    if (first === 0) return { records: 0, at: records[0]?.at ?? 0 };
     this.forgetBefore(first);
     const keyframe = this.#keyframes[0];
     return keyframe === undefined ? null : { records: keyframe.records, at: keyframe.at };

@@ -97,7 +97,7 @@ test('in an old run without marks, every command is an action', async () => {
 test('a replay starts at the oldest record that the page keeps, and knows that it is shortened', async () => {
   const { all, open } = await visit(1, 'put a 1', 'wait 60s', 'kill s1', 'wait 5s');
   const live = open();
-  Object.assign(live.session, { kept: () => all.slice(2000), oldestKept: () => all[2000] });
+  Object.assign(live.session, { kept: () => all.slice(2000) });
   expect(planReplay(live)).toMatchObject({ actions: [expect.any(Number)], story: 'shortened' });
   expect(watch(live).instants[0]).toBe(live.source.lookBack.begins());
 });

@@ -38,7 +38,6 @@ async function loopUnder(load: string | null, speed = 1e6, later: string[] = [])
   const session = {
     state: () => state,
     kept: () => records,
-    oldestKept: () => records[0],
     shownAt: () => reached,
     runsByItself: () => true,
     rushes: () => false,

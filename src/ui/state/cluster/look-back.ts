@@ -104,12 +104,12 @@ export class LookBack {
 
   /** The earliest instant that can be shown, which is 0 if nothing has been dropped. */
   begins(): Micros {
-    return this.#past.begins(this.#session.oldestKept())?.at ?? this.#session.shownAt();
+    return this.#past.begins(this.#session.kept())?.at ?? this.#session.shownAt();
   }
 
   /** Returns the cluster state at the start of the retained records. The caller owns the result. */
   earliestWorld(): World | null {
-    const begins = this.#past.begins(this.#session.oldestKept());
+    const begins = this.#past.begins(this.#session.kept());
     return begins && this.worldAfter(begins.records);
   }
 
@@ -230,7 +230,7 @@ export class LookBack {
   }
 
   #firstCount(): number {
-    return this.#past.begins(this.#session.oldestKept())?.records ?? Infinity;
+    return this.#past.begins(this.#session.kept())?.records ?? Infinity;
   }
 
   #replay(looking: PastView, wallMs: number): void {
@@ -258,7 +258,7 @@ export class LookBack {
   #show({ at, records }: Cut, replaying: boolean): void {
     const kept = this.#session.kept();
     // Clamp to the oldest retained record, because records may have been dropped since this position was requested.
-    const begins = this.#past.begins(kept[0]);
+    const begins = this.#past.begins(kept);
     if (begins === null) return this.backToNow();
     const count = Math.max(records ?? recordsUntil(kept, at), begins.records);
     const world = this.#past.worldAfter(kept, count, this.looking?.world ?? null);

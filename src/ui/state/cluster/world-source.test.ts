@@ -14,7 +14,6 @@ function emptySource() {
   const listeners: RecordListener[] = [];
   const session = {
     kept: () => [],
-    oldestKept: () => undefined,
     onRecords: (listener: RecordListener) => void listeners.push(listener),
   };
   const source = new WorldSource(session as unknown as Session);
@@ -60,7 +59,6 @@ test('a record’s index entry is dropped when the record is no longer kept', as
   const kept = records.slice(500);
   const session = {
     kept: () => kept,
-    oldestKept: () => kept[0],
     onRecords: (listener: RecordListener) => void listeners.push(listener),
   };
   const source = new WorldSource(session as unknown as Session);
@@ -77,7 +75,6 @@ test('the event list catches up when its code arrives, and is worded again in an
     const listeners: RecordListener[] = [];
     const session = {
       kept: () => records,
-      oldestKept: () => records[0],
       onRecords: (listener: RecordListener) => void listeners.push(listener),
     };
     const source = new WorldSource(session as unknown as Session);

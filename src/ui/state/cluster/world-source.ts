@@ -126,7 +126,7 @@ export class WorldSource {
       this.#foldError ??= error;
       reportFailure(error);
     }
-    const first = this.#session.oldestKept()?.n ?? 0;
+    const first = this.#session.kept()[0]?.n ?? 0;
     this.#numbers.forgetBefore(first);
     this.lookBack.forgetBefore(first);
     if (batch.length > 0 || reached !== this.#reached) {
