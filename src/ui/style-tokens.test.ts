@@ -1,4 +1,4 @@
-// Tests that style sheets take their font sizes from the tokens and change layout only at the shared breakpoints.
+// Tests that style sheets take font sizes from the tokens, use the shared breakpoints, and avoid costly selectors.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -64,6 +64,14 @@ test('every font size is a token', () => {
 
 test('every query uses the shared breakpoints', () => {
   expect(strayBreakpoints(SHEETS.map(read).join('\n'))).toEqual([]);
+});
+
+// With one such rule in the page, Chromium restyles a whole subtree whenever any element gets a new child.
+test('only a class may select all of its siblings', () => {
+  const selectors: string[] = [];
+  parse(SHEETS.map(read).join('\n')).walkRules((rule) => void selectors.push(...rule.selectors));
+  const broad = selectors.filter((each) => /[+~] \*/.test(each) && !/\.[\w-]+ [+~] \*/.test(each));
+  expect(broad).toEqual([]);
 });
 
 test.each([
