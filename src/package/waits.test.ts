@@ -214,3 +214,26 @@ test.each([inNode, inPage])(
     ]);
   },
 );
+
+/** Sends this many writes at once, and counts how often Loom looks at the clients for each record. */
+async function looksPerRecord(writes: number): Promise<number> {
+  const lab = await startInMemory();
+  const world = lab.state();
+  let { clients } = world;
+  let looks = 0;
+  Object.defineProperty(world, 'clients', {
+    get() {
+      looks += 1;
+      return clients;
+    },
+    set: (changed: typeof clients) => (clients = changed),
+  });
+  const { raw } = clientOf(lab);
+  const answers = await Promise.all(Array.from({ length: writes }, (_, i) => raw.put('a', `${i}`)));
+  expect(answers.filter(({ ok }) => ok)).toHaveLength(writes);
+  return looks / world.records;
+}
+
+test('the work for each record does not grow with the number of pending requests', async () => {
+  expect(await looksPerRecord(50)).toBeLessThan(2 * (await looksPerRecord(5)));
+});

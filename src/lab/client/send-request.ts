@@ -1,6 +1,5 @@
 // Sends a program's request to a client and waits for the outcome. Each request is one command in the recording.
 
-import { assert } from '../../base/assert.ts';
 import { inEnglish } from '../../language/translate.ts';
 import type { Operation, HiddenCause } from '../../projections/state/clients.ts';
 import { nextTransaction, operation } from '../../projections/topics/cluster/selectors.ts';
@@ -17,9 +16,6 @@ import { answered, type StartedCall } from '../core/waits.ts';
 import { capital } from '../../projections/state/format.ts';
 import { whyWords } from '../../projections/topics/clients/failure-words.ts';
 
-/** The timeout in virtual time. Only a request that waits for a lock that is never released takes this long. */
-const TIMEOUT = '10m';
-
 /** Sends a request through `client` or, if that is null, through any client with no open transaction, adding one if needed. */
 export async function beginRequest(
   lab: LabCore,
@@ -34,16 +30,12 @@ export async function beginRequest(
   if (issued.kind !== 'command' || issued.command.type !== 'request' || issued.op === null)
     return { type: 'again' };
   const { op, command } = issued;
-  // Also stop waiting if newer operations have evicted this one, which makes `op()` null.
-  // Untranslated: This is an expression.
-  const goal = lab.goal(`op(${op}) == null || op(${op}).ended`, TIMEOUT);
-  assert(typeof goal !== 'string', 'the end of an operation is a valid condition');
   const answer = (): RequestResult => {
     const outcome = outcomeOf(lab, op);
     const hiddenCause = operation(lab.world, op)?.setback ?? null;
     return { ok: true, client: command.client, outcome, ...messagesOf(outcome, hiddenCause) };
   };
-  return { type: isPart ? 'part' : 'request', goal, answer };
+  return { type: isPart ? 'part' : 'request', op, answer };
 }
 
 /** Builds error messages on the cluster's side, so that the client in the page does not have to load every failure message. */

@@ -2,22 +2,24 @@
 // for all of them together, and stops as soon as one ends. (determinism.md#single-steps)
 
 import { t } from '../../language/translate.ts';
+import type { World } from '../../projections/state/world.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import { TIME_MAX } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Goal } from '../conditions/goal.ts';
 import type { Upstream } from '../recording/feed.ts';
+import { openOps, watchOperations } from './operation-watch.ts';
 
 /** A pending wait for virtual time. `answer` computes its result at the instant that it ends. */
-export type TimeWait<Answer> = { answer(isCanceled: boolean): Answer } &
-  /** A `part` is one of the requests that a large batch was split into. */
-  (
-    | { readonly type: 'condition' | 'request' | 'part'; readonly goal: Goal }
-    /** The wait restarts whenever `repeats` returns true at the end of the duration. */
-    | { readonly type: 'duration'; readonly micros: Micros; repeats?(): boolean }
-    /** `take` advances the simulation by at most one input. */
-    | { readonly type: 'step'; take(): Promise<void> }
-  );
+export type TimeWait<Answer> = { answer(isCanceled: boolean): Answer } & (
+  | { readonly type: 'condition'; readonly goal: Goal }
+  /** Waits for a client's operation. A `part` is one of the requests that a large batch was split into. */
+  | { readonly type: 'request' | 'part'; readonly op: number }
+  /** The wait restarts whenever `repeats` returns true at the end of the duration. */
+  | { readonly type: 'duration'; readonly micros: Micros; repeats?(): boolean }
+  /** `take` advances the simulation by at most one input. */
+  | { readonly type: 'step'; take(): Promise<void> }
+);
 
 /** A call's state after it has done all it can without advancing time. `again` means that it must be retried. */
 export type StartedCall<Answer> =
@@ -32,6 +34,7 @@ export const answered = <Answer>(answer: Answer): StartedCall<Answer> => ({
 
 interface WaitingLab {
   readonly conductor: Conductor;
+  readonly world: World;
   readonly upstream: Upstream | null;
   serve<T>(work: () => Promise<T>): Promise<T>;
 }
@@ -51,6 +54,9 @@ interface Pending {
 
 /** The number of simulation inputs to process before yielding to other calls. */
 const SLICE_INPUTS = 256;
+
+/** Only a request that waits for a lock that is never released takes this long. */
+const REQUEST_TIMEOUT: Micros = 600_000_000;
 
 export class Waits {
   /** Whether an expression has read `now` since the conditions were last checked. */
@@ -83,13 +89,18 @@ export class Waits {
     const pending: Pending = {
       wait,
       end: () => onEnd(wait.answer(pending.isCanceled)),
-      limit: 'goal' in wait ? wait.goal.limit : Infinity,
+      limit: this.#limitOf(wait),
       isCanceled: false,
       isTaken: false,
     };
     if (wait.type === 'part') this.#lastParts = [pending];
-    if (this.#isOver(pending)) pending.end();
+    if (this.#isOver(pending, openOps(this.#lab.world))) pending.end();
     else this.#pending.add(pending);
+  }
+
+  #limitOf(wait: TimeWait<unknown>): Micros {
+    if ('op' in wait) return this.#lab.conductor.now + REQUEST_TIMEOUT;
+    return 'goal' in wait ? wait.goal.limit : Infinity;
   }
 
   /** Runs a call to completion, for a caller that does one thing at a time. */
@@ -130,11 +141,13 @@ export class Waits {
   /** Ends all finished waits, oldest first. Does nothing during a slice of inputs, which calls it again at its end. */
   sweep(): void {
     if (this.#isInSlice) return;
+    const open = openOps(this.#lab.world);
     for (const pending of this.#pending) {
       const { wait } = pending;
       const mayEnd = wait.type !== 'part' || this.#lastParts.includes(pending);
       // A wait that is over ends normally, even if it was also canceled. Any other wait ends only if it was canceled.
-      if (mayEnd && this.#isOver(pending) && !this.#repeat(pending)) pending.isCanceled = false;
+      if (mayEnd && this.#isOver(pending, open) && !this.#repeat(pending))
+        pending.isCanceled = false;
       else if (!pending.isCanceled) continue;
       else if ('goal' in wait) wait.goal.end('canceled', t('You stopped waiting.'));
       this.#pending.delete(pending);
@@ -161,11 +174,13 @@ export class Waits {
         pending.limit = Math.min(this.#lab.conductor.now + pending.wait.micros, TIME_MAX);
   }
 
-  #isOver({ wait, limit, isTaken }: Pending): boolean {
+  #isOver({ wait, limit, isTaken }: Pending, open: ReadonlySet<number>): boolean {
     const { conductor, upstream } = this.#lab;
     const { now } = conductor;
     // Force a timeout once virtual time reaches its maximum, because a later limit could never be reached.
-    if ('goal' in wait) return wait.goal.checkAt(now < TIME_MAX ? now : Infinity);
+    const timeoutClock = now < TIME_MAX ? now : Infinity;
+    if ('goal' in wait) return wait.goal.checkAt(timeoutClock);
+    if ('op' in wait) return !open.has(wait.op) || timeoutClock >= limit;
     if (wait.type === 'step') return isTaken;
     // A duration is over only after all inputs at its final instant have been processed.
     return now >= limit && (upstream !== null || (conductor.nextAt() ?? Infinity) > limit);
@@ -178,14 +193,15 @@ export class Waits {
     const part = this.#nextPart(all);
     const watched = all.filter((pending) => pending.wait.type !== 'part' || pending === part);
     const goals = watched.flatMap(({ wait }) => ('goal' in wait ? [wait.goal] : []));
+    const ops = watched.flatMap(({ wait }) => ('op' in wait ? [wait.op] : []));
     const stepWait = all.find(({ wait }) => wait.type === 'step');
     this.#isInSlice = true;
     try {
       if (stepWait?.wait.type === 'step' && (conductor.nextAt() ?? 0) <= limit) {
         await stepWait.wait.take();
         stepWait.isTaken = true;
-      } else
-        await (goals.length === 0 ? conductor.advance(limit) : this.#runUntilGoal(goals, limit));
+      } else if (goals.length + ops.length === 0) await conductor.advance(limit);
+      else await this.#runUntilGoal(goals, ops, limit);
     } finally {
       this.#isInSlice = false;
     }
@@ -203,11 +219,16 @@ export class Waits {
   }
 
   /**
-   * Runs up to `SLICE_INPUTS` simulation inputs, checking the goals after each. Skips the check if the input wrote no
-   * record, unless a condition reads the clock.
+   * Runs up to `SLICE_INPUTS` simulation inputs, checking the goals and operations after each. Skips the check if the
+   * input wrote no record, unless a condition reads the clock.
    */
-  async #runUntilGoal(goals: readonly Goal[], limit: Micros): Promise<void> {
-    const { conductor } = this.#lab;
+  async #runUntilGoal(
+    goals: readonly Goal[],
+    ops: readonly number[],
+    limit: Micros,
+  ): Promise<void> {
+    const { conductor, world } = this.#lab;
+    const hasOperationEnded = watchOperations(world, ops);
     const { size } = this.#pending;
     let inputsLeft = SLICE_INPUTS;
     let checkedRecords = -1;
@@ -216,7 +237,7 @@ export class Waits {
       if (isUnchanged()) return false;
       checkedRecords = conductor.records;
       this.wasClockRead = false;
-      return goals.some((goal) => goal.check());
+      return goals.some((goal) => goal.check()) || hasOperationEnded();
     };
     const stop = (): boolean => isGoalDone() || --inputsLeft === 0 || this.#pending.size !== size;
     await conductor.advance(limit, stop, 'input', isUnchanged);
