@@ -283,7 +283,7 @@ export class StorePd {
   #heartbeat(peer: PeerFsm): void {
     const counted = this.#options.watch.take(peer.regionId);
     this.#reported.set(peer.regionId, reportOf(peer));
-    peer.seenAt = 0;
+    peer.checkAgain();
     this.#ask({ type: 'region-heartbeat', ...regionHeartbeatOf(peer, counted) });
   }
 

@@ -6,7 +6,7 @@ import { mapped, newList, NONE, pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { microsOf } from '../config.ts';
-import { storeNode, type Micros, type PeerId, type RegionId } from '../ids.ts';
+import { storeNode, type Micros, type PeerId, type RegionId, type StoreId } from '../ids.ts';
 import { payloadSize, type Entry } from '../raft/entry.ts';
 import { RaftError } from '../raft/error.ts';
 import { newMessage, type Draft, type Message, type SoftState } from '../raft/message.ts';
@@ -83,10 +83,14 @@ export abstract class PeerState {
   protected urgentIndex: number | null;
   /**
    * The peer's `changeCountOf` (term plus epoch) when the store last found that this leader had nothing to report to PD.
-   * As long as the current value differs, `handleReady` asks the store to check again. Setting this to 0 forces that
-   * check.
+   * As long as the current value differs, `handleReady` asks the store to check again.
    */
   seenAt: number;
+  /**
+   * The stores about which another report of a failed connection would change nothing, because the peer has had no input
+   * since the last one. A restored peer starts with none, which only repeats work.
+   */
+  protected knownUnreachable: readonly StoreId[] = NONE;
   /** This is set while the peer is a forced leader in an unsafe recovery, or is trying to become one. */
   force: Force | null;
 
@@ -146,6 +150,18 @@ export abstract class PeerState {
     const { touched } = this.options;
     if (touched.at(-1) !== this.regionId && !touched.includes(this.regionId))
       touched.push(this.regionId);
+  }
+
+  /** Makes the next `handleReady` ask the store to check this leader, whether or not it has changed. */
+  checkAgain(): void {
+    this.seenAt = 0;
+    this.knownUnreachable = NONE;
+  }
+
+  /** Replaces the list of rules that Raft does not follow. */
+  breakRules(rules: readonly string[]): void {
+    this.raw.breakRules(rules);
+    this.knownUnreachable = NONE;
   }
 
   /** Fails each of these requests with the same error. */
@@ -550,7 +566,9 @@ export abstract class PeerState {
     this.options.sink.emit({ type: 'raftstore/entries-taken', region, entries: taken });
   }
 
+  /** Every input that changes Raft calls this, so that the change is in the journal. */
   protected emitRaftEvents(): void {
+    this.knownUnreachable = NONE;
     const events = this.raw.takeEvents();
     if (events.length > 0) this.options.sink.emitAll(events);
   }

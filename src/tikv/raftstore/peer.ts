@@ -68,7 +68,7 @@ export class PeerFsm extends PeerState {
    */
   handleReady(): void {
     // The store has to tell PD and the transaction layer when a leader's term or epoch changes.
-    if (this.isLeader && this.seenAt !== changeCountOf(this)) this.touch();
+    if (this.#needsCheck) this.touch();
     this.emitRaftEvents();
     while (!this.waits && this.raw.hasReady()) {
       // A snapshot can be installed only after all earlier writes are durable.
@@ -93,6 +93,10 @@ export class PeerFsm extends PeerState {
       if (this.raw.raft.events.length > 0) this.emitRaftEvents();
     }
     this.#precheckSnapshot();
+  }
+
+  get #needsCheck(): boolean {
+    return this.isLeader && this.seenAt !== changeCountOf(this);
   }
 
   /**
@@ -165,6 +169,7 @@ export class PeerFsm extends PeerState {
   /** Passes a message from another peer to Raft, and handles the resulting work. */
   step(envelope: RaftMessage): void {
     const { message, fromPeer } = envelope;
+    this.knownUnreachable = NONE;
     this.options.disk.noteSenderUsage(envelope);
     if (this.others.get(fromPeer.id) !== fromPeer) this.others.set(fromPeer.id, fromPeer);
     if (this.isLeader) this.heartbeats.noteMessage(fromPeer.id, this.options.sink.now);
@@ -408,8 +413,24 @@ export class PeerFsm extends PeerState {
     this.handleReady();
   }
 
-  /** Tells Raft that the peer on the given store is unreachable. */
+  /**
+   * Tells Raft that the peer on the given store is unreachable. Every peer hears of every message that fails, so with
+   * many Regions almost all of these reports are repeats, and a peer at rest skips them.
+   */
   unreachable(storeId: StoreId): void {
+    const known = this.knownUnreachable;
+    if (known.includes(storeId)) return;
+    this.#reportUnreachable(storeId);
+    if (this.#isAtRest) this.knownUnreachable = [...known, storeId];
+  }
+
+  /** Whether `handleReady` has nothing to do, and the Region's members stay the same, until the peer's next input. */
+  get #isAtRest(): boolean {
+    if (this.waits || !this.settled || this.#needsCheck) return false;
+    return this.storage.wantedBy === null && !this.raw.hasReady();
+  }
+
+  #reportUnreachable(storeId: StoreId): void {
     const peer = peerOn(this.region, storeId);
     if (peer === undefined) return;
     if (!this.isLeader && peer.id === this.raw.raft.leaderId) this.wake('doubt');
