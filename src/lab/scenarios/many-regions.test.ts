@@ -4,19 +4,26 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { RawNode } from '../../tikv/raft/raw-node.ts';
 import { startInMemory } from '../in-memory/in-memory.ts';
 
-test('a message to a dead store does not make every Region report that store again', async () => {
-  const lab = await startInMemory();
-  const keys = Array.from({ length: 39 }, (_, i) => `k${10 + i}`);
-  await lab.until("leader('r1')");
-  await lab.run(`split-at-leader r1 ${keys.join(' ')}`);
-  await lab.run('wait 2s');
-  expect(Object.keys(lab.world.regions)).toHaveLength(40);
+// A store that dies before the split lacks the new Regions, so their leaders watch it until it has caught up.
+test.each([
+  ['before', ['kill s3', 'wait 3s'], []],
+  ['after', [], ['kill s3']],
+])(
+  'a store that dies %s a split is not reported by every Region for every lost message',
+  async (_, before, after) => {
+    const lab = await startInMemory();
+    const keys = Array.from({ length: 39 }, (_, i) => `k${10 + i}`);
+    await lab.until("leader('r1')");
+    for (const line of [...before, `split-at-leader r1 ${keys.join(' ')}`, 'wait 2s', ...after])
+      await lab.run(line);
+    expect(Object.keys(lab.world.regions)).toHaveLength(40);
 
-  const reports = vi.spyOn(RawNode.prototype, 'reportUnreachable');
-  onTestFinished(() => reports.mockRestore());
-  await lab.run('kill s3');
-  await lab.run('wait 2s');
-  const lost = lab.journal.ofType('network/lost').length;
-  expect(lost).toBeGreaterThan(100);
-  expect(reports.mock.calls.length / lost).toBeLessThan(12);
-});
+    const reports = vi.spyOn(RawNode.prototype, 'reportUnreachable');
+    onTestFinished(() => reports.mockRestore());
+    const lostBefore = lab.journal.ofType('network/lost').length;
+    await lab.run('wait 2s');
+    const lost = lab.journal.ofType('network/lost').length - lostBefore;
+    expect(lost).toBeGreaterThan(100);
+    expect(reports.mock.calls.length / lost).toBeLessThan(12);
+  },
+);

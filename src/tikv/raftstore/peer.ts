@@ -68,7 +68,7 @@ export class PeerFsm extends PeerState {
    */
   handleReady(): void {
     // The store has to tell PD and the transaction layer when a leader's term or epoch changes.
-    if (this.#needsCheck) this.touch();
+    if (this.isLeader && this.seenAt !== changeCountOf(this)) this.touch();
     this.emitRaftEvents();
     while (!this.waits && this.raw.hasReady()) {
       // A snapshot can be installed only after all earlier writes are durable.
@@ -93,10 +93,6 @@ export class PeerFsm extends PeerState {
       if (this.raw.raft.events.length > 0) this.emitRaftEvents();
     }
     this.#precheckSnapshot();
-  }
-
-  get #needsCheck(): boolean {
-    return this.isLeader && this.seenAt !== changeCountOf(this);
   }
 
   /**
@@ -424,9 +420,13 @@ export class PeerFsm extends PeerState {
     if (this.#isAtRest) this.knownUnreachable = [...known, storeId];
   }
 
-  /** Whether `handleReady` has nothing to do, and the Region's members stay the same, until the peer's next input. */
+  /**
+   * Whether `handleReady` has nothing new to do, and the Region's members stay the same, until the peer's next input. It
+   * may still ask the store to check this leader, but a second check of an unchanged leader finds nothing.
+   */
   get #isAtRest(): boolean {
-    if (this.waits || !this.settled || this.#needsCheck) return false;
+    // The first Region is the exception. Its check claims the deadlock detector, which a broken rule can give to another.
+    if (this.waits || !this.settled || this.region.startKey === '') return false;
     return this.storage.wantedBy === null && !this.raw.hasReady();
   }
 
