@@ -1,4 +1,4 @@
-// Tests that a cluster's work grows no faster than its number of Regions.
+// Tests that the work for a dead store grows no faster than the number of Regions.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { RawNode } from '../../tikv/raft/raw-node.ts';

@@ -53,7 +53,7 @@ export abstract class PeerState {
   readonly regionId: RegionId;
   readonly peerId: PeerId;
   readonly storage: PeerStorage;
-  readonly raw: RawNode;
+  readonly #raw: RawNode;
   protected readonly options: PeerOptions;
   protected readonly applier: Applier;
   protected readonly self: Peer;
@@ -87,7 +87,7 @@ export abstract class PeerState {
    */
   seenAt: number;
   /**
-   * The stores about which another report of a failed connection would change nothing, because the peer has had no input
+   * The stores about which another report of a failed connection would change nothing, because nothing has used `raw`
    * since the last one. A restored peer starts with none, which only repeats work.
    */
   protected knownUnreachable: readonly StoreId[] = NONE;
@@ -106,7 +106,7 @@ export abstract class PeerState {
     const changing = state?.changing ?? null;
     this.changing = changing === null ? null : { ...changing, rest: [...changing.rest] };
     const config = { id: me.id, region: this.regionId, applied: this.applied, ...options.raft };
-    this.raw =
+    this.#raw =
       state === undefined
         ? newRawNode(config, this.storage)
         : loadRawNode(config, this.storage, state.raft);
@@ -137,6 +137,15 @@ export abstract class PeerState {
     this.urgentIndex = state?.urgentIndex ?? null;
   }
 
+  /**
+   * The Raft node. Any use may change it, even a dropped proposal, so each one makes the peer hear of unreachable stores
+   * again. The getters that the store reads after every such report use `#raw` instead.
+   */
+  get raw(): RawNode {
+    this.knownUnreachable = NONE;
+    return this.#raw;
+  }
+
   /** Sends, persists and applies everything that Raft has ready. */
   abstract handleReady(): void;
 
@@ -155,12 +164,6 @@ export abstract class PeerState {
   /** Makes the next `handleReady` ask the store to check this leader, whether or not it has changed. */
   checkAgain(): void {
     this.seenAt = 0;
-    this.knownUnreachable = NONE;
-  }
-
-  /** Replaces the list of rules that Raft does not follow. */
-  breakRules(rules: readonly string[]): void {
-    this.raw.breakRules(rules);
     this.knownUnreachable = NONE;
   }
 
@@ -214,7 +217,7 @@ export abstract class PeerState {
   }
 
   get term(): number {
-    return this.raw.raft.term;
+    return this.#raw.raft.term;
   }
 
   /** The applied index. An entry that changes the Region counts as applied only once that change is durable. */
@@ -257,7 +260,7 @@ export abstract class PeerState {
   get behind(): readonly Peer[] {
     if (!this.isLeader) return NONE;
     const truncatedIndex = this.storage.applyState.truncatedState.index;
-    const { peers } = this.raw.raft.tracker;
+    const { peers } = this.#raw.raft.tracker;
     if (peers.every(({ matched }) => matched >= truncatedIndex)) return NONE;
     const ids = new Set(
       peers.filter(({ matched }) => matched < truncatedIndex).map(({ id }) => id),
@@ -566,9 +569,7 @@ export abstract class PeerState {
     this.options.sink.emit({ type: 'raftstore/entries-taken', region, entries: taken });
   }
 
-  /** Every input that changes Raft calls this, so that the change is in the journal. */
   protected emitRaftEvents(): void {
-    this.knownUnreachable = NONE;
     const events = this.raw.takeEvents();
     if (events.length > 0) this.options.sink.emitAll(events);
   }

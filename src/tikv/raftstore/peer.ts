@@ -165,7 +165,6 @@ export class PeerFsm extends PeerState {
   /** Passes a message from another peer to Raft, and handles the resulting work. */
   step(envelope: RaftMessage): void {
     const { message, fromPeer } = envelope;
-    this.knownUnreachable = NONE;
     this.options.disk.noteSenderUsage(envelope);
     if (this.others.get(fromPeer.id) !== fromPeer) this.others.set(fromPeer.id, fromPeer);
     if (this.isLeader) this.heartbeats.noteMessage(fromPeer.id, this.options.sink.now);

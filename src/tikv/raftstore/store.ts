@@ -555,7 +555,7 @@ export class Store {
   /** Replaces the list of rules that are switched off, for the store and all of its peers. */
   breakRules(rules: readonly string[]): void {
     this.#options.broken.rules = rules;
-    for (const peer of this.#peers.values()) peer.breakRules(rules);
+    for (const peer of this.#peers.values()) peer.raw.breakRules(rules);
   }
 
   setElectionTimeout(regionId: RegionId, ticks: number): void {
