@@ -226,7 +226,9 @@ async function looksPerRecord(writes: number): Promise<number> {
       looks += 1;
       return clients;
     },
-    set: (changed: typeof clients) => (clients = changed),
+    set(changed: typeof clients) {
+      clients = changed;
+    },
   });
   const { raw } = clientOf(lab);
   const answers = await Promise.all(Array.from({ length: writes }, (_, i) => raw.put('a', `${i}`)));
