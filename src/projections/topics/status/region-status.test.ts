@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { narrate } from '../../explanations/narrator/narrate.ts';
 import { labAfter, type ScriptStep } from '../../../testing/harness/drivers/lab-after.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { regionStatus } from './region-status.ts';
 import { statusLabel, statusPhrase } from './status-words.ts';
 
@@ -33,4 +34,13 @@ test('the narrator promises no new replica when PD has only removed one', async 
     what: expect.stringContaining('S3'),
     then: null,
   });
+});
+
+test('a Region that has just split off has been without a leader only since its split', async () => {
+  const lab = await labOf(3);
+  await runAll(lab, ['wait 20s', 'split m']);
+  while (lab.world.timeline.splits.length === 0) await lab.conductor.step();
+  const [split] = lab.world.timeline.splits;
+  const phrase = statusPhrase(lab.world, split!.made, split!.at + 300_000);
+  expect(phrase).toMatch(/^no leader for (300.ms|0\.3.s),/);
 });

@@ -119,7 +119,8 @@ function leadershipPhrase(status: StatusOfKind<'led' | 'rivals'>, { at }: Phrase
 }
 
 function leaderlessPhrase({ world, region, at }: PhraseContext, state: string): string {
-  const time = at - (lastLeadership(world, region)?.endedAt ?? 0);
+  const createdAt = world.timeline.splits.find(({ made }) => made === region)?.at ?? 0;
+  const time = at - (lastLeadership(world, region)?.endedAt ?? createdAt);
   return time < MIN_SHOWN_TIME
     ? t('no leader, {state}', { state })
     : t('no leader for {time}, {state}', { time: duration(time), state });
