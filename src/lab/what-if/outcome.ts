@@ -2,18 +2,20 @@
 // snapshots and violated invariants.
 
 import { foldRecord } from '../../projections/fold/fold.ts';
-import { worldOnDisks } from '../../projections/fold/world-on-disks.ts';
 import { snapshotNeedOf } from '../../projections/state/activity.ts';
+import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import type { Recording } from '../../sim/recording.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { isSetup } from '../../sim/mark.ts';
 import { isRecord } from '../../base/plain.ts';
+
+/** Every host has this function, but the language's own types leave it out. */
+declare function structuredClone<T>(value: T): T;
 
 /** A client operation that a command requested. */
 export interface RequestedOp {
@@ -63,10 +65,21 @@ export class OutcomeReader {
   readonly #restored = new Set<NodeId>();
   #elections = 0;
 
-  constructor({ base }: Recording, fork: Micros, idOf = operationId) {
-    this.world = worldOnDisks(base);
+  constructor(world: World, fork: Micros, idOf = operationId) {
+    this.world = world;
     this.#fork = fork;
     this.#idOf = idOf;
+  }
+
+  /** Returns an independent reader for the other history. Call it before the fork, while no election or snapshot counts. */
+  branch(idOf: typeof operationId): OutcomeReader {
+    const copy = new OutcomeReader(keepWorld(this.world), this.#fork, idOf);
+    copy.#judges.load(structuredClone(this.#judges.save()));
+    for (const [op, requested] of this.#operations) copy.#operations.set(op, { ...requested });
+    for (const [id, count] of this.#idCounts) copy.#idCounts.set(id, count);
+    for (const name of this.#broken) copy.#broken.add(name);
+    Object.assign(copy.#load, this.#load);
+    return copy;
   }
 
   take(record: JournalRecord): void {

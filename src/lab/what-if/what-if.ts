@@ -1,7 +1,8 @@
-// Implements the “What if” comparison: replays a recording twice to the same instant, once unchanged and once with a
-// single change, and compares the results.
+// Implements the “What if” comparison: replays a recording up to a single change, continues it to the same instant
+// with and without that change, and compares the results.
 
 import { t } from '../../language/translate.ts';
+import { worldOnDisks } from '../../projections/fold/world-on-disks.ts';
 import { refusalWithoutAdvice } from '../../projections/topics/commands/refusal-words.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -11,7 +12,7 @@ import {
   type Perspective,
 } from '../../projections/topics/wording/perspective.ts';
 import type { Command } from '../../sim/command.ts';
-import { rebase, type RebaseResult, type RebaseOptions } from '../../sim/rebase.ts';
+import type { RebaseResult } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
@@ -35,6 +36,7 @@ import { isSetup } from '../../sim/mark.ts';
 import { fitConversion, leftOutLines } from './conversion.ts';
 import { printCommand } from '../commands/print-command.ts';
 import { linePrinterOf } from './recorded-lines.ts';
+import { replaySharedPast, type RunListeners } from './shared-past.ts';
 
 /** `yours` is the original run, and `other` is the run with the change. */
 export type WhatIfSide = 'yours' | 'other';
@@ -67,9 +69,8 @@ export async function whatIf(
   { perspective = AS_USER, onProgress, onRecord }: WhatIfOptions = {},
 ): Promise<WhatIf> {
   const changed = change.type === 'rule-off' ? null : changedCommand(recording, change);
-  const changedCommands = changedPart(recording, change).flatMap(
-    (i) => recording.commands[i] ?? [],
-  );
+  const changedIndexes = changedPart(recording, change);
+  const changedCommands = changedIndexes.flatMap((i) => recording.commands[i] ?? []);
   const fork = forkOf(recording, change);
   const end = recording.end?.at ?? changed?.at ?? fork;
   // Operation IDs include the time, so give a moved request its original ID in order to match it across the two runs.
@@ -86,24 +87,35 @@ export async function whatIf(
     run: (fitted, options) => runChanged(recording, change, fitted, options),
     onProgress: () => onProgress?.(0),
   });
-  const run = async (side: WhatIfSide) => {
-    const reader = new OutcomeReader(recording, fork, side === 'yours' ? operationId : movedIds);
-    const options: RebaseOptions = {
-      onRecords: (records) => {
-        for (const record of records) {
-          onRecord?.(side, record, reader.world);
-          reader.take(record);
-        }
-      },
-      onProgress: ({ at }) => onProgress?.((side === 'yours' ? 0 : 0.5) + at / (2 * end || 1)),
-    };
-    const rebased = await (side === 'yours'
-      ? rebase(recording, null, options)
-      : runChanged(recording, change, replaced, options));
-    return { ...reader.outcome(), rebased };
-  };
-  const yours = await run('yours');
-  const other = await run('other');
+  // An action can begin before its main command, and a repair can reach back to the start of its action.
+  const sharedUntil = [...changedIndexes, ...replaced.keys()].reduce(
+    (earliest, index) => Math.min(earliest, recording.commands[index]?.at ?? earliest),
+    fork,
+  );
+  const tail = Math.max(0, end - sharedUntil);
+  const listeners = (
+    reader: OutcomeReader,
+    sides: readonly WhatIfSide[],
+    done = 0,
+  ): RunListeners => ({
+    onRecords: (records) => {
+      for (const record of records) {
+        if (onRecord) for (const side of sides) onRecord(side, record, reader.world);
+        reader.take(record);
+      }
+    },
+    onProgress: ({ at }) => onProgress?.((done + at) / (end + tail || 1)),
+  });
+  const reader = new OutcomeReader(worldOnDisks(recording.base), fork);
+  const run = await replaySharedPast(recording, sharedUntil, listeners(reader, ['yours', 'other']));
+  const otherReader = reader.branch(movedIds);
+  const original = await run(recording, null, listeners(reader, ['yours']));
+  const altered = await runChanged(recording, change, replaced, {
+    ...listeners(otherReader, ['other'], tail),
+    run,
+  });
+  const yours = { ...reader.outcome(), rebased: original };
+  const other = { ...otherReader.outcome(), rebased: altered };
   const dropped = other.rebased.dropped.filter(
     ({ command, index }) =>
       !revealsRule(command, perspective) && !isSetup(recording.commands[index ?? -1] ?? {}),
