@@ -239,3 +239,19 @@ test('more than four doubtful hand-ins are listed on request, and each opens its
   await page.click('Open', { within: page.css('#look-2') });
   expect(page.text(page.css('.book-dialog'))).toContain('From Ed.json');
 });
+
+test('a large class has every name and score, but marks only near the view and the focus', async () => {
+  const names = Array.from({ length: 100 }, (_, i) => `Student ${100 + i}`);
+  const page = await graded([ROSTER, ...names].join('\n'));
+  const marksIn = (row: number): string[] => page.texts(`tbody tr:nth-child(${row}) .mark`);
+  expect(page.texts('.marks tbody th').slice(3)).toEqual(names);
+  expect(scores(page)).toHaveLength(103);
+  expect(marksIn(1)).toHaveLength(4);
+  expect(marksIn(60)).toEqual([]);
+
+  page.find('Ann Lee').focus();
+  await page.press('{ArrowRight}');
+  for (let press = 0; press < 6; press++) await page.press('{PageDown}');
+  expect(page.css('tbody tr:nth-child(61) .mark')).toBe(page.document.activeElement);
+  expect(marksIn(40)).toEqual([]);
+});

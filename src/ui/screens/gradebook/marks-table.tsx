@@ -1,6 +1,6 @@
 // The gradebook's table of students by tasks. Arrow keys move between cells, so the whole table is a single tab stop.
 
-import { memo, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { memo, useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { keyOf, pointsWords, revisionNumber, type Task } from '../../../grading/assignment.ts';
 import { shortList } from '../../../grading/review-notes.ts';
 import { diagnosisLabel, detailWords } from '../../../grading/diagnosis-words.ts';
@@ -20,6 +20,7 @@ import { t } from '../../../language/translate.ts';
 import { isAsPlanned } from '../../../lessons/schedule.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
+import { useRowWindow } from '../../components/row-window.ts';
 import { sentence } from '../../components/sentence.tsx';
 import { ShareBar } from './answer-chart.tsx';
 import { useBusy, useGradebook } from './gradebook-store.ts';
@@ -35,6 +36,11 @@ const GROUPS: Readonly<Record<Task['kind'], () => string>> = {
 
 /** The number of rows added by each “Show more students”. Rendering all rows would make every update slow. */
 const ROWS_AT_ONCE = 300;
+
+/** A row's height, before font scaling. */
+const ROW_HEIGHT = 38;
+/** How many rows Page Up and Page Down move the focus. */
+const PAGE_ROWS = 10;
 
 const SELF_REPORTED: Readonly<Partial<Record<Task['kind'], () => string>>> = {
   rule: () => t('The rule was judged again. The number of tries is self-reported.'),
@@ -107,8 +113,8 @@ const MOVES: Readonly<Record<string, readonly [down: number, right: number]>> = 
   ArrowDown: [1, 0],
   ArrowLeft: [0, -1],
   ArrowRight: [0, 1],
-  PageUp: [-10, 0],
-  PageDown: [10, 0],
+  PageUp: [-PAGE_ROWS, 0],
+  PageDown: [PAGE_ROWS, 0],
   Home: [0, -Infinity],
   End: [0, Infinity],
 };
@@ -157,16 +163,28 @@ export const MarksTable = memo(function MarksTable({ book, phone }: TableProps):
   });
 });
 
-function RevisionTable({ book, phone }: TableProps): ReactNode {
-  const isBusy = useBusy();
-  const [rowLimit, setRowLimit] = useState(ROWS_AT_ONCE);
-  const { tasks } = book.assignment;
+/** The tasks in the table's order, which groups them by kind. */
+function columnsOf(tasks: readonly Task[]) {
   const groups = Object.entries(GROUPS)
-    .map(([kind, title]) => ({ title: title(), items: tasks.filter((task) => task.kind === kind) }))
+    .map(([kind, title]) => ({ title, items: tasks.filter((task) => task.kind === kind) }))
     .filter(({ items }) => items.length > 0);
   const ordered = groups.flatMap(({ items }) => items);
   const taskIndexes = ordered.map((task) => tasks.indexOf(task));
-  const cellsOf = (row: GradeRow) => taskIndexes.flatMap((i) => row.cells[i] ?? []);
+  return {
+    groups,
+    ordered,
+    cellsOf: (row: GradeRow): GradeCell[] => taskIndexes.flatMap((i) => row.cells[i] ?? []),
+    startsGroup: (task: Task): true | undefined =>
+      groups.slice(1).some(({ items }) => items[0] === task) || undefined,
+  };
+}
+
+type Columns = ReturnType<typeof columnsOf>;
+
+function RevisionTable({ book, phone }: TableProps): ReactNode {
+  const [rowLimit, setRowLimit] = useState(ROWS_AT_ONCE);
+  const { tasks } = book.assignment;
+  const columns = useMemo(() => columnsOf(tasks), [tasks]);
   const rows = book.rows.slice(0, rowLimit);
   const more = book.rows.length > rowLimit && (
     <Button onClick={() => setRowLimit(rowLimit + ROWS_AT_ONCE)}>{t('Show more students')}</Button>
@@ -175,7 +193,7 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
     return (
       <div className="marks-list">
         {rows.map((row) => (
-          <CollapsedRow key={row.name} book={book} row={row} cells={cellsOf(row)} />
+          <CollapsedRow key={row.name} book={book} row={row} cells={columns.cellsOf(row)} />
         ))}
         {more}
         {tasks.filter(isTallied).map((task) => (
@@ -189,17 +207,45 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
         ))}
       </div>
     );
-  const startsGroup = (task: Task) =>
-    groups.slice(1).some(({ items }) => items[0] === task) || undefined;
   return (
-    <div className="marks">
+    <MarksGrid book={book} columns={columns} rows={rows}>
+      {more}
+    </MarksGrid>
+  );
+}
+
+interface GridProps {
+  readonly book: Gradebook;
+  readonly columns: Columns;
+  readonly rows: readonly GradeRow[];
+  readonly children: ReactNode;
+}
+
+function MarksGrid({ book, columns, rows, children }: GridProps): ReactNode {
+  const isBusy = useBusy();
+  const { groups, ordered, startsGroup } = columns;
+  const { box, onScroll, from, to, rowHeight } = useRowWindow<HTMLDivElement>(rows.length, {
+    row: ROW_HEIGHT,
+    anchor: 'top',
+  });
+  const [focused, setFocused] = useState(0);
+  // The rows around the focus keep their marks even out of view, so that the next key finds a button to move to.
+  const hasMarks = (r: number): boolean =>
+    (r >= from && r < to) || Math.abs(r - focused) <= PAGE_ROWS;
+  return (
+    <div ref={box} className="marks" onScroll={onScroll}>
       <table>
         <thead>
           <tr>
             <td />
             {groups.map(({ title, items }, i) => (
-              <th key={title} scope="colgroup" colSpan={items.length} data-gap={i > 0 || undefined}>
-                <span>{title}</span>
+              <th
+                key={title()}
+                scope="colgroup"
+                colSpan={items.length}
+                data-gap={i > 0 || undefined}
+              >
+                <span>{title()}</span>
               </th>
             ))}
             <td />
@@ -227,34 +273,64 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
         </thead>
         <tbody onKeyDown={move}>
           {rows.map((row, r) => (
-            <tr key={row.name}>
-              <th scope="row">
-                <button
-                  type="button"
-                  tabIndex={r === 0 ? 0 : -1}
-                  onClick={() => showDialog({ kind: 'row', row })}
-                >
-                  <bdi>{book.roster.labelOf(row.name)}</bdi>
-                </button>
-              </th>
-              {cellsOf(row).map((cell) => (
-                <td key={keyOf(cell.task)} data-gap={startsGroup(cell.task)}>
-                  <MarkButton book={book} row={row} cell={cell} tabIndex={-1} />
-                </td>
-              ))}
-              <td>
-                {isBusy ? '…' : `${scoreIn(row)}%`}
-                {!isBusy && <small> {t('{count} solved', { count: solvedIn(row) })}</small>}
-              </td>
-            </tr>
+            <StudentRow
+              key={row.name}
+              book={book}
+              columns={columns}
+              row={row}
+              index={r}
+              height={rowHeight}
+              hasMarks={hasMarks(r)}
+              onFocus={setFocused}
+            />
           ))}
         </tbody>
-        {!isBusy && <Totals book={book} ordered={ordered} startsGroup={startsGroup} />}
+        {!isBusy && <Totals book={book} columns={columns} />}
       </table>
-      {more}
+      {children}
     </div>
   );
 }
+
+interface StudentRowProps extends Pick<GridProps, 'book' | 'columns'> {
+  readonly row: GradeRow;
+  readonly index: number;
+  readonly height: number;
+  /** False for a row far from view. It keeps its name and score, so that the browser's search still finds the student. */
+  readonly hasMarks: boolean;
+  readonly onFocus: (index: number) => void;
+}
+
+const StudentRow = memo(function StudentRow(props: StudentRowProps): ReactNode {
+  const { book, columns, row, index, height, hasMarks, onFocus } = props;
+  const isBusy = useBusy();
+  return (
+    <tr style={{ height }} data-far={!hasMarks || undefined} onFocus={() => onFocus(index)}>
+      <th scope="row">
+        <button
+          type="button"
+          tabIndex={index === 0 ? 0 : -1}
+          onClick={() => showDialog({ kind: 'row', row })}
+        >
+          <bdi>{book.roster.labelOf(row.name)}</bdi>
+        </button>
+      </th>
+      {hasMarks ? (
+        columns.cellsOf(row).map((cell) => (
+          <td key={keyOf(cell.task)} data-gap={columns.startsGroup(cell.task)}>
+            <MarkButton book={book} row={row} cell={cell} tabIndex={-1} />
+          </td>
+        ))
+      ) : (
+        <td colSpan={columns.ordered.length} />
+      )}
+      <td>
+        {isBusy ? '…' : `${scoreIn(row)}%`}
+        {!isBusy && <small> {t('{count} solved', { count: solvedIn(row) })}</small>}
+      </td>
+    </tr>
+  );
+});
 
 type RowProps = Pick<MarkProps, 'book' | 'row'> & { readonly cells: readonly GradeCell[] };
 
@@ -282,13 +358,11 @@ function CollapsedRow({ book, row, cells }: RowProps) {
   );
 }
 
-interface TotalsProps {
-  readonly book: Gradebook;
-  readonly ordered: readonly Task[];
-  readonly startsGroup: (task: Task) => true | undefined;
-}
-
-function Totals({ book, ordered, startsGroup }: TotalsProps) {
+const Totals = memo(function Totals({
+  book,
+  columns,
+}: Pick<GridProps, 'book' | 'columns'>): ReactNode {
+  const { ordered, startsGroup } = columns;
   const { tasks } = book.assignment;
   return (
     <tfoot>
@@ -313,7 +387,7 @@ function Totals({ book, ordered, startsGroup }: TotalsProps) {
       </tr>
     </tfoot>
   );
-}
+});
 
 export function Legend({ book }: { book: Gradebook }) {
   const cells = book.rows.flatMap((row) => row.cells);
