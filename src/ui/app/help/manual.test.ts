@@ -19,6 +19,19 @@ test('Help has every page of the manual once, in the order of its table', () => 
   expect(groups().map(({ title }) => title)).toContain('Reference');
 });
 
+test('the contents name each page by its first heading', () => {
+  for (const { title, sections } of allPages()) expect(title).toBe(sections[0]?.heading);
+});
+
+test('a translated page reads its English page once, however many links it has', () => {
+  const read: string[] = [];
+  translatedPages({ 'a.md': '# Un\n## Deux\n[1](#un) [2](#deux) [3](#deux)' }, (name) => {
+    read.push(name);
+    return readPage(name, '# One\n## Two');
+  });
+  expect(read).toEqual(['a.md']);
+});
+
 test('HTML, unknown images and script links stay text, and markers are hidden', () => {
   const shown = html(
     '<!-- end -->\n\n<b>Bo</b> ![a](a.png) [b](javascript:void(0))\n\n| "x" |\n| - |\n| y |',

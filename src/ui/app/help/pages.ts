@@ -1,6 +1,7 @@
 // Loads every page of the manual, grouped and ordered as on its index page.
 
 import { ENGLISH, languageNow, perLanguage, t } from '../../../language/translate.ts';
+import { inNextTask } from '../../clock/timers.ts';
 import { GLOSSARY, glossarySource } from './glossary.ts';
 import { linkTargetOf, readPage, type Page } from './markdown.ts';
 import { translatedTitle } from './titles.ts';
@@ -20,7 +21,24 @@ const SOURCES = import.meta.glob<string>(['../../../manual/*.md', '!**/*.*.md'],
   eager: true,
 });
 
-/** Returns the manual's page groups. They are parsed when Help first opens, not when this module is prefetched. */
+/** Parses only the page's first line, its title, until more is needed. Parsing the whole manual would freeze the page. */
+function pageOnDemand(name: string, source: string): Page {
+  let page: Page | undefined;
+  const parsed = (): Page => (page ??= readPage(name, source));
+  return {
+    name,
+    title: translatedTitle(readPage(name, source.split('\n', 1).join()).title),
+    get sections() {
+      return parsed().sections;
+    },
+    get links() {
+      return parsed().links;
+    },
+    html: () => parsed().html(),
+  };
+}
+
+/** Returns the manual's page groups. They are built when Help first opens, not when this module is prefetched. */
 export const groups = perLanguage((): readonly PageGroup[] => {
   const texts = new Map(
     Object.entries(SOURCES).map(([path, text]) => [path.replace(/.*\//, ''), text]),
@@ -37,10 +55,11 @@ export const groups = perLanguage((): readonly PageGroup[] => {
     .map((part) => readPage(INDEX, part));
   /** Each page goes into the first group that names it. */
   const take = (name: string): Page[] => {
-    if (!texts.has(name)) return [];
-    const page = translated.get(name) ?? english(name);
+    const source = texts.get(name);
+    if (source === undefined) return [];
     texts.delete(name);
-    return [{ ...page, title: translatedTitle(page.title) }];
+    const page = translated.get(name);
+    return [page ? { ...page, title: translatedTitle(page.title) } : pageOnDemand(name, source)];
   };
   return [
     { title: '', pages: take(INDEX) },
@@ -57,6 +76,15 @@ export const isOnlyInEnglish = ({ name }: Page): boolean =>
   languageNow() !== ENGLISH && name !== GLOSSARY && languageNow().pages?.[name] === undefined;
 
 export const allPages = (): Page[] => groups().flatMap(({ pages }) => pages);
+
+const PAGES_AT_ONCE = 3;
+
+/** Parses a few pages in each task, so that typing and animations go on meanwhile. */
+export const parsePages = perLanguage(async (): Promise<void> => {
+  // Look each page up again, because the language may change between two tasks.
+  for (let i = 0; allPages()[i]?.sections !== undefined; i++)
+    if (i % PAGES_AT_ONCE === 0) await new Promise<void>(inNextTask);
+});
 
 /** Whether the page is for Loom contributors, meaning that it is in the same group as the architecture page. */
 export const isAboutSource = (page: string): boolean =>

@@ -2,8 +2,9 @@
 
 import { useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
+import { parsePages } from './pages.ts';
 import { goTo, useReader } from './reader-store.ts';
-import { excerptOf, manualIndex, searchManual } from './search.ts';
+import { excerptOf, prepareManual, searchManual } from './search.ts';
 
 const RESULTS_MAX = 50;
 
@@ -17,7 +18,10 @@ function countWords(count: number, query: string): string {
 
 export function Search() {
   const query = useReader((reader) => reader.query);
-  const found = useMemo(() => searchManual(query), [query]);
+  const searching = query.trim() !== '';
+  const found = useMemo(() => (searching ? searchManual(query) : []), [query, searching]);
+  // Parse the other pages once the first is shown, so that the first search need not.
+  useEffect(() => void parsePages(), []);
   const hits = found.slice(0, RESULTS_MAX).map(({ item }) => item);
   const [chosen, setChosen] = useState({ query, index: 0 });
   const index = chosen.query === query ? chosen.index : 0;
@@ -34,7 +38,6 @@ export function Search() {
     const step = event.key === 'ArrowDown' ? 1 : hits.length - 1;
     setChosen({ query, index: (index + step) % hits.length });
   };
-  const searching = query.trim() !== '';
   return (
     <>
       <input
@@ -54,7 +57,7 @@ export function Search() {
         maxLength={200}
         value={query}
         onChange={(event) => useReader.setState({ query: event.target.value, contentsOpen: false })}
-        onFocus={() => void manualIndex().prepare()}
+        onFocus={() => void prepareManual()}
         onKeyDown={onKeyDown}
       />
       <kbd className="key">/</kbd>

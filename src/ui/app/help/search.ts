@@ -5,7 +5,7 @@ import { TextIndex, type SearchHit, type Searchable } from '../search/text-searc
 import { matchesWord, formsIn, matchesIn, queryWords } from '../search/words.ts';
 import { GLOSSARY, namesAt } from './glossary.ts';
 import type { Page, PageSection } from './markdown.ts';
-import { allPages, isAboutSource } from './pages.ts';
+import { allPages, isAboutSource, parsePages } from './pages.ts';
 
 export interface ManualSection extends Searchable {
   /** The page's file. */
@@ -31,7 +31,7 @@ function otherNames({ name }: Page, { anchor, level, heading }: PageSection): st
   return name === GLOSSARY ? namesAt(anchor) : '';
 }
 
-export const manualIndex = perLanguage(
+const manualIndex = perLanguage(
   (): TextIndex<ManualSection> =>
     new TextIndex(
       allPages().flatMap((page) =>
@@ -47,6 +47,12 @@ export const manualIndex = perLanguage(
       ),
     ),
 );
+
+/** Parses and indexes the manual in short tasks. A search that comes earlier does the rest at once. */
+export async function prepareManual(): Promise<void> {
+  await parsePages();
+  await manualIndex().prepare();
+}
 
 /**
  * Ranks a hit, lowest first. Pages about the source code or event names come last, unless the query matches their heading

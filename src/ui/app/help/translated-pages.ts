@@ -1,5 +1,6 @@
 // Loads a language's translated manual pages. Each uses the English page's name and anchors, so all links keep working.
 
+import { memoizeByText } from '../../../base/memoize.ts';
 import { readPage, type Page } from './markdown.ts';
 
 /** Matches a link to a heading on the same page, or to a translated page such as `teaching.zh.md`. */
@@ -11,10 +12,12 @@ export function translatedPages(
   english: (name: string) => Page,
 ): Map<string, Page> {
   const anchorsOf = ({ sections }: Page): string[] => sections.map(({ anchor }) => anchor);
+  const translatedAnchors = memoizeByText((name) => anchorsOf(readPage(name, sources[name] ?? '')));
+  const englishAnchors = memoizeByText((name) => anchorsOf(english(name)));
   const placeFor = (name: string, anchor: string | undefined): string => {
     if (anchor === undefined) return name;
-    const position = anchorsOf(readPage(name, sources[name] ?? '')).indexOf(decodeURI(anchor));
-    return `${name}#${anchorsOf(english(name))[position] ?? anchor}`;
+    const position = translatedAnchors(name).indexOf(decodeURI(anchor));
+    return `${name}#${englishAnchors(name)[position] ?? anchor}`;
   };
   return new Map(
     Object.entries(sources).map(([name, source]) => {
@@ -23,7 +26,7 @@ export function translatedPages(
         (_, stem?: string, anchor?: string) =>
           `](${placeFor(stem === undefined ? name : `${stem}.md`, anchor)})`,
       );
-      return [name, readPage(name, relinked, anchorsOf(english(name)))];
+      return [name, readPage(name, relinked, englishAnchors(name))];
     }),
   );
 }

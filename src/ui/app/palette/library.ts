@@ -3,7 +3,7 @@
 import { onLanguageChange } from '../../../language/translate.ts';
 import { storedExercises } from '../../state/library/custom-exercises.ts';
 import { useCustomScenes } from '../../state/library/custom-scenes.ts';
-import { manualIndex, searchManual } from '../help/search.ts';
+import { prepareManual, searchManual } from '../help/search.ts';
 import { TextIndex } from '../search/text-search.ts';
 import { exerciseIn } from '../../../exercises/exercise-file.ts';
 import { builtInLessons, classicCases, customLessons } from './lesson-search.ts';
@@ -40,6 +40,6 @@ export async function openLibrary(
   onLessons?.(library);
   // Let the lessons render before parsing the manual.
   await new Promise<void>(inNextTask);
-  await manualIndex().prepare();
+  await prepareManual();
   return { ...library, searchManual };
 }
