@@ -113,7 +113,7 @@ test('a frame’s step is one batch, and counts as a long call only if it takes 
   wait(200);
   outbox.take([record(15_000)]);
   expect([posted, outbox.rushes]).toEqual([[], false]);
-  wait(200);
+  wait(400);
   outbox.take([record(15_001)]);
   expect([posted, outbox.rushes]).toEqual([['15002@150010'], true]);
 });

@@ -8,7 +8,7 @@ import type { ConductorEvent } from '../protocol/protocol.ts';
 
 const BATCH_MS = 66;
 /** A frame's step counts as a long call only after this long, because the page may ask for a large step on purpose. */
-const LONG_FRAME_MS = 300;
+const LONG_FRAME_MS = 500;
 /** The maximum batch size, which keeps each message quick for the page to process. */
 const MAX_BATCH = 5000;
 /** The page draws after every batch, so one frame's step stays in one batch, even in the largest cluster. */

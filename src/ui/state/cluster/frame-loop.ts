@@ -31,6 +31,9 @@ const QUIET_EVERY_MS = 230;
 /** They are drawn sooner once this much virtual time has passed, as when auto pace hurries. */
 const QUIET_STEP: Micros = 30_000;
 
+/** A step may cover this many sleeps or batches, so that the engine can catch up after a delay, such as a checkpoint. */
+const CATCH_UP = 3;
+
 const listeners = new Set<FrameListener>();
 /** For each running loop, the function that requests its next frame. */
 const wakers = new Set<() => void>();
@@ -131,7 +134,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     cancelBatch?.();
     batching = mayBatch();
     if (batching) cancelBatch = wallClock.after(advancedAt + BATCH_MS - wallClock.now(), runBatch);
-    else advance(wallMs, idleMs);
+    else advance(wallMs, CATCH_UP * idleMs);
     if (idleMs > 0 && wasAnswered) wake();
     else draw(wallMs);
   };
@@ -140,8 +143,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   const runBatch = (): void => {
     if (!mayBatch()) return wake();
     cancelBatch = wallClock.after(BATCH_MS, runBatch);
-    // Allow up to two batches' worth of time, so that the engine can catch up if it was busy during the last one.
-    advance(wallClock.now(), 2 * BATCH_MS);
+    advance(wallClock.now(), CATCH_UP * BATCH_MS);
   };
   const advance = (wallMs: number, sleptMs: number): void => {
     advancedAt = wallMs;

@@ -9,8 +9,11 @@ import { boxIn, idOf, type Boxes, type PicturePlan } from './layout.ts';
 
 export const GLIDE_MS = 600;
 
-/** Beyond this many columns, a split moves each by only a few pixels, which is not worth laying all out in every frame. */
-const GLIDING_COLUMNS_MAX = 64;
+/**
+ * The most columns that glide, because all are laid out in every frame. Among many columns, a split or merge moves each
+ * by only a few pixels, so it stops gliding sooner than a column that opens.
+ */
+const GLIDING_COLUMNS_MAX = { split: 16, other: 64 } as const;
 
 export const haveSameBoxes = (a: Boxes, b: Boxes): boolean =>
   a === b || (a.size === b.size && [...a].every(([id, box]) => equalPlain(box, b.get(id))));
@@ -43,7 +46,9 @@ function columnStarts(from: PicturePlan, to: PicturePlan): [string, Box][] {
 /** Whether one plan can turn into the other without any store passing through another. */
 export function canGlide(from: PicturePlan, to: PicturePlan): boolean {
   if (from.shape !== to.shape || from.stores.length > to.stores.length) return false;
-  if (Math.min(from.ranges.length, to.ranges.length) > GLIDING_COLUMNS_MAX) return false;
+  const columnsMax =
+    GLIDING_COLUMNS_MAX[from.ranges.length === to.ranges.length ? 'other' : 'split'];
+  if (Math.min(from.ranges.length, to.ranges.length) > columnsMax) return false;
   // The stores' headers change at once, so a wider one would cover cards that are still on their way.
   if (from.storeHead !== to.storeHead) return false;
   if (to.shape === 'grid') return from.stores.every((store, i) => store === to.stores[i]);
