@@ -12,7 +12,7 @@ import { measureLoad, measureMemory } from './bench-load.ts';
 import { measureFirstScreen } from './bench-first-screen.ts';
 import { measureHistories, measureHistoriesInPage } from './bench-histories.ts';
 import { measureMvcc } from './bench-mvcc.ts';
-import { measureRegions } from './bench-regions.ts';
+import { measureLargePage } from './bench-large-page.ts';
 import { measureRequests, measureTrafficPage } from './bench-traffic.ts';
 import { measureTxn } from './bench-txn.ts';
 import { measurePage, measureReload, measureFrames } from './bench-page.ts';
@@ -39,7 +39,7 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Measurement[]>>
   laptop: measureLaptop,
   load: measureLoad,
   memory: measureMemory,
-  regions: measureRegions,
+  'large-page': measureLargePage,
   traffic: measureTrafficPage,
   requests: measureRequests,
   steps: measureSteps,
@@ -76,7 +76,7 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
   load       the speed of a page that draws a steady load, in the same turns
   memory     the heaps of a page and its workers during a virtual hour of LOOM_MEMORY_LOAD (requests transfers 5/s), in
              the same turns
-  regions    an idle page with each of LOOM_REGIONS (8,64,512 and the limit): processor time, memory, also for
+  large-page an idle page with each of LOOM_REGIONS (8,64,512 and the limit): processor time, memory, also for
              LOOM_REGIONS_MINUTES (0) more, and clicks, in the same turns
   traffic    Traffic on six stores, once: speed and controls at 200 a second for LOOM_TRAFFIC_SECONDS (30); then memory, a reload
              and going back after LOOM_TRAFFIC_MINUTES (10) at LOOM_TRAFFIC_SPEED (1s), for each of LOOM_TRAFFIC_KEYS (all,growing,one)

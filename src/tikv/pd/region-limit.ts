@@ -6,7 +6,7 @@ import type { Broken } from '../rules/rule.ts';
 import { regionLimit } from './rules.ts';
 
 /** The most Regions that the page can hold. Replays depend on it, so once released it changes only with a new edition. */
-export const REGIONS_MAX: number = 1024;
+export const REGIONS_MAX: number = 600;
 
 export const hasRoomFor = (added: number, regions: number, broken: Broken): boolean =>
   holds(regionLimit, { regions, added, limit: REGIONS_MAX }, broken);

@@ -17,7 +17,7 @@ const CLICKS = 12;
 /** Clicks are this far apart, so that the elections after a kill are over, plus a random time up to the same again. */
 const CLICKS_APART_MS = 2500;
 
-export const measureRegions = (rounds: number): Promise<Measurement[]> =>
+export const measureLargePage = (rounds: number): Promise<Measurement[]> =>
   inTurns(rounds, async (browser, build, site) => {
     const figures: Measurement[] = [];
     for (const size of SIZES)
@@ -25,16 +25,26 @@ export const measureRegions = (rounds: number): Promise<Measurement[]> =>
     return figures;
   });
 
-/** Splits five stores' keys into this many Regions, a power of two. Each round halves every Region. */
-function splitLines(regions: number): string[] {
-  const setup = ['config set max-replicas 3', 'config set max-merge-region-keys 0'];
-  const lines = ['wait 4s', ...setup, 'join s4', 'join s5', 'wait 2s'];
-  for (let step = regions; step > 1; step /= 2) {
-    for (const at of range(step / 2, regions, step))
-      lines.push(`split k${String(at).padStart(4, '0')} --txn`, 'wait 20ms');
-    lines.push('wait 4s');
+/** Splits five stores' keys into this many Regions, in rounds that halve every Region. */
+async function splitInto(page: Page, regions: number): Promise<void> {
+  const settings = ['config set max-replicas 3', 'config set max-merge-region-keys 0'];
+  await run(page, 'stop', 'wait 4s', ...settings, 'join s4', 'join s5', 'wait 2s');
+  for (let step = 2 ** Math.ceil(Math.log2(regions)); step > 1; step /= 2) {
+    let lines = range(step / 2, regions, step).map((at) => `split k${1000 + at} --txn`);
+    // PD refuses to split a Region that it is moving, so those lines are repeated.
+    while (lines.length > 0) lines = await page.evaluate(runRound, lines);
   }
-  return lines;
+}
+
+/** Runs in the page. Returns the lines that PD refused. */
+async function runRound(lines: readonly string[]): Promise<string[]> {
+  const refused: string[] = [];
+  for (const line of lines) {
+    if ((await window.lab.run(line)).kind === 'pd-refused') refused.push(line);
+    await window.lab.run('wait 20ms');
+  }
+  await window.lab.run('wait 4s');
+  return refused;
 }
 
 async function visit(browser: Browser, site: SlowSite, size: number): Promise<Measurement[]> {
@@ -44,7 +54,8 @@ async function visit(browser: Browser, site: SlowSite, size: number): Promise<Me
   // Wait for the offline copy, whose download also takes processor time.
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
   await page.locator('.bench').waitFor();
-  await run(page, 'stop', ...splitLines(size), 'speed 1s', 'run');
+  await splitInto(page, size);
+  await run(page, 'speed 1s', 'run');
   const figures = await watch(browser, page, WATCHED_SECONDS);
   const session = await browser.newBrowserCDPSession();
   figures.push({ name: 'the tab', value: await tabMegabytes(session), unit: 'MB' });
