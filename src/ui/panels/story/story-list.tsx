@@ -39,15 +39,19 @@ function useStory(claims = NO_CLAIMS): StoryRow[] {
 const newestUserRow = (rows: readonly StoryRow[]): StoryRow | undefined =>
   rows.find(({ own }) => own.length > 0);
 
-/** Gives each row a key that survives the arrival of new rows and the loss of old ones, so that React leaves it alone. */
+/**
+ * Gives each row a key that survives the arrival of new rows and the loss of old ones, so that React leaves it alone. An
+ * item's record cannot serve, because it changes whenever a repeat joins the item.
+ */
 function keysOf(rows: readonly StoryRow[]): string[] {
   const counts = new Map<string, number>();
-  return rows.map(({ kind, record, at }) => {
-    const name = `${kind} ${record ?? at}`;
+  const oldestFirst = rows.toReversed().map(({ kind, record, item }) => {
+    const name = item === undefined ? `${kind} ${record}` : `${item.type} ${item.action}`;
     const count = counts.get(name) ?? 0;
     counts.set(name, count + 1);
     return `${name} ${count}`;
   });
+  return oldestFirst.toReversed();
 }
 
 /** `claims` are the facts that the headline above already reports, which the list leaves out. */
