@@ -95,6 +95,7 @@ test.each(["leader('r1') != null", 'now > 1234'])(
         underWay,
         judging: new Judging(() => new InvariantMonitor()),
         goal,
+        hasCommand: () => false,
       };
       while (!(await pump(context)));
       const answer = goal.answer(0);

@@ -35,7 +35,7 @@ test('a large cluster takes fewer checkpoints', async () => {
     const schedule = new CheckpointSchedule({ last: 1, every: 50_000, wallMs: () => ms++ });
     let count = 0;
     for (let records = 1; records <= 1_000_001; records += 10_000)
-      await schedule.note({ records } as Conductor, async () => {
+      await schedule.note({ records } as unknown as Conductor, async () => {
         count++;
         return bytes;
       });

@@ -14,9 +14,6 @@ import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { isSetup } from '../../sim/mark.ts';
 import { isRecord } from '../../base/plain.ts';
 
-/** Every host has this function, but the language's own types leave it out. */
-declare function structuredClone<T>(value: T): T;
-
 /** A client operation that a command requested. */
 export interface RequestedOp {
   /** An id that is the same in both histories, unlike the operation's number, which shifts when a request is left out. */
@@ -74,7 +71,7 @@ export class OutcomeReader {
   /** Returns an independent reader for the other history. Call it before the fork, while no election or snapshot counts. */
   branch(idOf: typeof operationId): OutcomeReader {
     const copy = new OutcomeReader(keepWorld(this.world), this.#fork, idOf);
-    copy.#judges.load(structuredClone(this.#judges.save()));
+    copy.#judges.loadCopy(this.#judges.save());
     for (const [op, requested] of this.#operations) copy.#operations.set(op, { ...requested });
     for (const [id, count] of this.#idCounts) copy.#idCounts.set(id, count);
     for (const name of this.#broken) copy.#broken.add(name);

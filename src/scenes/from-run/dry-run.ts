@@ -12,8 +12,6 @@ import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { ClusterStart } from '../../sim/recording.ts';
 
-declare function structuredClone<T>(value: T): T;
-
 export class LessonDryRun {
   lab: ClusterLab = new ClusterLab({ loom: 'scene', build: '' });
   readonly violations: Violation[] = [];
@@ -42,7 +40,7 @@ export class LessonDryRun {
     const monitorState = this.#monitor.save();
     return async () => {
       const copy = new LessonDryRun();
-      copy.#monitor.load(structuredClone(monitorState));
+      copy.#monitor.loadCopy(monitorState);
       copy.violations.push(...this.violations);
       copy.lab = await fork(
         (records) => copy.#judge(records),

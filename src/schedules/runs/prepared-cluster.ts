@@ -27,8 +27,6 @@ import { encodeKey } from '../../tikv/mvcc/key.ts';
 import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';
 import { startValues, txnsOf, type Schedule } from '../notation/schedule.ts';
 
-declare function structuredClone<T>(value: T): T;
-
 export const FAST_PATHS = ['async', '1pc'] as const;
 
 export type FastPath = (typeof FAST_PATHS)[number];
@@ -121,7 +119,7 @@ export async function copierOf(original: JudgedCluster): Promise<() => Promise<J
   const fork = await forkPoint(original.lab, original.disks);
   return async () => {
     const monitor = new InvariantMonitor();
-    monitor.load(structuredClone(original.monitor.save()));
+    monitor.loadCopy(original.monitor.save());
     let { disks } = original;
     const lab = await fork(
       (records) => void monitor.observe(records),

@@ -48,6 +48,9 @@ import {
   versionStays,
 } from './versions.ts';
 
+/** Every host has this function, but the language's own types leave it out. */
+declare function structuredClone<T>(value: T): T;
+
 /** Creates a new instance of every invariant checker. They keep state, so each journal needs its own set. */
 export function allJudges(): Judge[] {
   return [
@@ -209,6 +212,11 @@ export class InvariantMonitor {
       const violation = violations.find((found) => found.judge === judge.id);
       if (violation !== undefined) this.#violations.set(judge, violation);
     }
+  }
+
+  /** Like `load`, for a state that another monitor still uses. */
+  loadCopy(saved: SavedInvariantMonitor): void {
+    this.load(structuredClone(saved));
   }
 
   /** Returns each judge's verdict so far, in the order the judges were passed to the constructor. */

@@ -52,7 +52,7 @@ async function visit(browser: Browser, site: SlowSite, size: number): Promise<Me
   page.setDefaultTimeout(120_000);
   await page.goto(`${site.address}?bench&seed=7`);
   // Wait for the offline copy, whose download also takes processor time.
-  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+  await page.evaluate(async () => (await navigator.serviceWorker.ready).scope);
   await page.locator('.bench').waitFor();
   await splitInto(page, size);
   await run(page, 'speed 1s', 'run');

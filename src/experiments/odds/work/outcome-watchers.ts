@@ -24,9 +24,6 @@ import {
 import { meaningsOfEdition } from '../../../lab/dialects/meanings.ts';
 import type { Dialect } from '../../../projections/state/dialect.ts';
 
-/** Declared here because the DOM and Node types are not available in this layer, although every runtime has the function. */
-declare function structuredClone<T>(value: T): T;
-
 export type WatchResult = Read<{ readonly holds: boolean }>;
 
 export interface OutcomeWatcher {
@@ -104,7 +101,7 @@ class InvariantWatcher implements OutcomeWatcher {
   copy(): InvariantWatcher {
     const copy = new InvariantWatcher(this.#name);
     copy.known = this.known;
-    copy.monitor.load(structuredClone(this.monitor.save()));
+    copy.monitor.loadCopy(this.monitor.save());
     return copy;
   }
 }
