@@ -19,11 +19,18 @@ const IN_MEMORY = '?bench&storage=memory&host=one';
 const button = (within: Page | Locator, name: string): Locator =>
   within.getByRole('button', { name, exact: true });
 
+/** The worker's console. The workbench needs this file too, so it is blocked only for the worker. */
+const WORKER_CONSOLE = 'console-shared';
+
 /** Returns 503 for files whose names start with one of `names`. To unblock a file, remove it from the returned set. */
 async function blockFiles(page: Page, names: readonly string[]): Promise<Set<string>> {
   const blocked = new Set(names);
   await page.route('**/assets/*', (route) => {
-    const isBlocked = [...blocked].some((name) => route.request().url().includes(`/${name}`));
+    const request = route.request();
+    const isFromWorker = request.headers()['referer']?.includes('.worker-') === true;
+    const isBlocked = [...blocked].some(
+      (name) => request.url().includes(`/${name}`) && (name !== WORKER_CONSOLE || isFromWorker),
+    );
     return isBlocked ? route.fulfill({ status: 503 }) : route.continue();
   });
   return blocked;
@@ -40,7 +47,7 @@ function lazyFiles(): string[] {
     code.match(/(?<=(?:from|import)"\.\/)[\w.-]+\.js/g)?.forEach(add);
     ordered.add(name);
   };
-  names.filter((name) => /^(?:boot|main|session|\w+\.worker)-/.test(name)).forEach(add);
+  names.filter((name) => /^(?:boot|first|session|\w+\.worker)-.*\.js$/.test(name)).forEach(add);
   const first = ordered.size;
   names.forEach(add);
   return [...ordered].slice(first);
@@ -56,7 +63,7 @@ test('a failure in each kind of part stays contained, and Try again restores the
   page,
 }) => {
   const blocked = await blockFiles(page, [
-    'lazy-code',
+    WORKER_CONSOLE,
     'help-dialog',
     'messages-options',
     'road-',
@@ -75,7 +82,7 @@ test('a failure in each kind of part stays contained, and Try again restores the
   await test.step('the worker’s console', async () => {
     const writing = complete(page, 'put precious 1');
     expect(await savedCluster(page)).toContain('"seed"');
-    await mend('lazy-code', noticeBar(page));
+    await mend(WORKER_CONSOLE, noticeBar(page));
     expect(await writing).toMatchObject({ status: 'ok' });
   });
   await test.step('a dialog', async () => {
