@@ -4,7 +4,7 @@
 const HEADER = 16;
 const SLOT = 4;
 
-/** The approximate bytes of plain data, Maps and Sets. A part that occurs twice counts twice, and a cycle never ends. */
+/** The approximate bytes of plain data, Maps and Sets. A shared part counts each time. The data must have no cycles. */
 export function sizeOf(value: unknown): number {
   if (typeof value === 'string') return SLOT + value.length;
   if (typeof value !== 'object' || value === null) return SLOT;

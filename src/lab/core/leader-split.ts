@@ -1,6 +1,7 @@
 // Foresees that PD will refuse a split that goes straight to a leader. The refusal itself comes only after the leader has
 // asked PD for ids, which is too late for the command's answer.
 
+import { regionCount } from '../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../projections/state/world.ts';
 import { regionLimitWords } from '../../projections/topics/wording/region-limit-words.ts';
 import type { Command } from '../../sim/command.ts';
@@ -21,7 +22,7 @@ export function leaderSplitProblem(
   const { policy, keys } = command.request;
   const added = policy === 'usekey' ? validSplitKeys(region, keys).length : 1;
   const broken = [...world.broken, ...lackedBy(edition)];
-  return added === 0 || hasRoomFor(added, Object.keys(world.regions).length, broken)
+  return added === 0 || hasRoomFor(added, regionCount(world), broken)
     ? null
     : refuse(regionLimitWords(region.id), 'too-many-regions');
 }

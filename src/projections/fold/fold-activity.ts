@@ -12,7 +12,7 @@ import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
 import { issuedIn } from '../topics/commands/issued-command.ts';
-import { hasManyRegions, leaderOf, termSpans } from '../topics/cluster/selectors.ts';
+import { hasManyRegions, leaderOf, termSpans, regionCount } from '../topics/cluster/selectors.ts';
 import { mapped } from '../topics/cluster/region-map.ts';
 import type { Operation } from '../state/clients.ts';
 import { own, type Writable } from '../state/copy-on-write.ts';
@@ -178,7 +178,7 @@ export function noteSplit(
   const newRegion = regions.find(({ id }) => id === region);
   if (oldRegion === undefined || newRegion === undefined || !isNewer(newRegion, oldRegion)) return;
   const earlier = mergeableItem(world, 'splits');
-  const count = Object.keys(world.regions).length;
+  const count = regionCount(world);
   const keys = regions
     .filter(({ startKey }) => startKey !== oldRegion.startKey)
     .flatMap((each) => mapped(each).from ?? []);
@@ -207,7 +207,7 @@ export function noteMerge(
   if (known === undefined || !isNewer(to, known)) return;
   if (event.type === 'raftstore/merge-rolled-back')
     return putSingle(world, at, 'merge-rolled-back', { type: 'merge-rolled-back', region: to.id });
-  const after = Object.keys(world.regions).length - 1;
+  const after = regionCount(world) - 1;
   const earlier = mergeableItem(world, 'merges');
   putActivity(world, at, { type: 'merges', source: event.source.id, target, after }, earlier);
 }

@@ -117,6 +117,10 @@ export function votingReplicas(world: World, region: RegionId): Replica[] {
 export const commitOf = (world: World, region: RegionId): number =>
   Math.max(0, ...replicasOf(world, region).map((replica) => replica.commit));
 
+/** The time of the split that made the Region, or 0 if none is known. */
+export const createdAt = ({ timeline }: StableWorld, region: RegionId): Micros =>
+  timeline.splits.find(({ made }) => made === region)?.at ?? 0;
+
 export const termSpans = (world: StableWorld, region: RegionId): readonly TermSpan[] =>
   world.timeline.terms[region] ?? [];
 

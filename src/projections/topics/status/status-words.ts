@@ -1,5 +1,6 @@
 // Describes a Region's status, both as a short label for pictures and as a phrase with its term and duration.
 
+import { createdAt } from '../cluster/selectors.ts';
 import { t } from '../../../language/translate.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { duration, nodeName } from '../../state/format.ts';
@@ -119,8 +120,7 @@ function leadershipPhrase(status: StatusOfKind<'led' | 'rivals'>, { at }: Phrase
 }
 
 function leaderlessPhrase({ world, region, at }: PhraseContext, state: string): string {
-  const createdAt = world.timeline.splits.find(({ made }) => made === region)?.at ?? 0;
-  const time = at - (lastLeadership(world, region)?.endedAt ?? createdAt);
+  const time = at - (lastLeadership(world, region)?.endedAt ?? createdAt(world, region));
   return time < MIN_SHOWN_TIME
     ? t('no leader, {state}', { state })
     : t('no leader for {time}, {state}', { time: duration(time), state });

@@ -1,5 +1,6 @@
 // Computes the timeline's upper rows: commands, splits, and one Region's leaders or all Regions' elections and outages.
 
+import { createdAt } from '../../../projections/topics/cluster/selectors.ts';
 import { t } from '../../../language/translate.ts';
 import { commandMark } from '../../../projections/topics/commands/command-words.ts';
 import { duration, nodeName, series } from '../../../projections/state/format.ts';
@@ -137,8 +138,7 @@ function leaderBandsOf(world: World, region: RegionId, showsTerms: boolean): Lea
   const ledTerms = (world.timeline.terms[region] ?? []).filter((span) => span.leaderFrom !== null);
   const bands: LeaderBand[] = [];
   // Start at the split that created the Region, so that the time before it does not count as leaderless.
-  const createdAt = world.timeline.splits.find(({ made }) => made === region)?.at ?? 0;
-  let end: Micros = createdAt;
+  let end: Micros = createdAt(world, region);
   ledTerms.forEach(({ term, leader, leaderFrom, leaderTo }, i) => {
     const from = Math.max(leaderFrom ?? 0, end);
     if (from > end) bands.push(leaderlessBand(end, from, i === 0));
