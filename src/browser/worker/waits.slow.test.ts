@@ -110,16 +110,21 @@ describe('while the storage is full', () => {
     const page = await open({}, fakeBrowser({ webLocks: true })());
     await page.lab.client.raw.put('a', '1');
     await page.lab.run('put b 2');
+    const { promise: refused, resolve: onRefused } = Promise.withResolvers<void>();
     const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+      onRefused();
       throw new DOMException('', 'QuotaExceededError');
     });
-    return { ...page, makeRoom: () => put.mockRestore() };
+    return { ...page, refused, makeRoom: () => put.mockRestore() };
   }
 
   test('reads and stop are answered, and a command waits for room', async () => {
-    const { lab, session, makeRoom } = await withFullStorage();
+    const { lab, session, refused, makeRoom } = await withFullStorage();
     session.setSpeed('max');
     session.frame(0);
+    // A command that came sooner would end the frame before it has written to a disk.
+    await refused;
+    expect(lab.status().notices).toEqual([]);
     const answered = vi.fn<() => void>();
     const write = lab.run('put c 3').finally(answered);
     // The first read is sent before the page knows that the storage is full.
