@@ -31,6 +31,19 @@ test('the records of a run with faults survive too, with times beyond 32 bits', 
   expect(records.find((record, i) => !equalPlain(record, arrived[i]))).toBeUndefined();
 });
 
+test('equal heartbeats between two peers arrive as one object, also in different batches', async () => {
+  const records = await recorded(7, {}, [8]);
+  const heartbeats = records.flatMap((record) => {
+    const { event } = unpackRecords(packRecords([record]))[0]!;
+    const envelope = event.type === 'network/sent' && event.message;
+    return envelope && envelope.type === 'raft' && envelope.message.msgType === 'MsgHeartbeat'
+      ? envelope
+      : [];
+  });
+  expect(heartbeats.some(({ message }) => message.context !== undefined)).toBe(true);
+  expect(new Set(heartbeats).size).toBeLessThan(heartbeats.length * 0.75);
+});
+
 test('every safe integer survives, even if the buffer starts empty', () => {
   const edges = [30, 31, 32, 52].flatMap((bits) => [-1, 0, 1].map((by) => 2 ** bits + by));
   const numbers = [0, ...[1, ...edges, Number.MAX_SAFE_INTEGER].flatMap((n) => [n, -n])];

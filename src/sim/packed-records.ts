@@ -4,15 +4,17 @@
 // omits it.
 
 import type { RequiredField, DeepRequired } from '../base/all-fields.ts';
+import type { Bytes } from '../base/bytes.ts';
 import { interned } from '../base/memoize.ts';
 import type { RecordId } from './record-id.ts';
 import type { EventOfType, JournalRecord, LoomEvent } from './record.ts';
 import type { NodeId } from '../tikv/ids.ts';
+import type { Peer } from '../tikv/raftstore/region.ts';
+import { withSharedParts, type Envelope } from './recent-envelopes.ts';
 import { Packer, Unpacker, type Packed } from './packing.ts';
 
 /** A Raft message or envelope with only its required fields. Optional fields are detected at run time by counting keys. */
 type RequiredPart<T> = Pick<T, RequiredField<T>>;
-type Envelope = Extract<EventOfType<'network/sent'>['message'], { readonly type: 'raft' }>;
 type Message = Envelope['message'];
 type RequiredEnvelope = Omit<RequiredPart<Envelope>, 'message'> & {
   readonly message: RequiredPart<Message>;
@@ -54,15 +56,26 @@ const ENVELOPE_FIELDS = countFields<Envelope>({
 const packShared = (out: Packer, item: unknown) => out.shared(item);
 const unpackPart = (from: Unpacker) => from.part();
 
+const packPeer = (out: Packer, { id, storeId, role }: Peer) =>
+  out.int(id).int(storeId).shared(role);
+const unpackPeer = (from: Unpacker): Required<Peer> => ({
+  id: from.int(),
+  storeId: from.int(),
+  role: from.part(),
+});
+
 function packMessage(out: Packer, m: Message): void {
-  if (Object.keys(m).length > MESSAGE_FIELDS) return void out.flag(true).part(m);
+  // A leader's heartbeats carry a context while it confirms a read or renews its lease.
+  const context = m.context ?? null;
+  const packedFields = MESSAGE_FIELDS + (context === null ? 0 : 1);
+  if (Object.keys(m).length > packedFields) return void out.flag(true).part(m);
   out.flag(false).shared(m.msgType).int(m.to).int(m.from).int(m.term).int(m.logTerm);
-  out.int(m.index).list(m.entries, packShared).int(m.commit);
+  out.int(m.index).list(m.entries, packShared).int(m.commit).shared(context);
 }
 
 function unpackMessage(from: Unpacker): DeepRequired<RequiredPart<Message>> {
   if (from.flag()) return from.part();
-  return {
+  const message = {
     msgType: from.part(),
     to: from.int(),
     from: from.int(),
@@ -72,6 +85,8 @@ function unpackMessage(from: Unpacker): DeepRequired<RequiredPart<Message>> {
     entries: from.list(unpackPart),
     commit: from.int(),
   };
+  const context: Bytes | null = from.part();
+  return context === null ? message : Object.assign(message, { context });
 }
 
 const PERSISTED = {
@@ -95,7 +110,10 @@ const CODECS: { readonly [Event in LoomEvent as Event['type']]?: EventCodec<Even
       Object.keys(message).length === ENVELOPE_FIELDS,
     pack(out, e) {
       const m = e.message as Envelope;
-      out.shared(e.to).int(m.regionId).shared(m.fromPeer).shared(m.toPeer).shared(m.regionEpoch);
+      out.shared(e.to).int(m.regionId);
+      packPeer(out, m.fromPeer);
+      packPeer(out, m.toPeer);
+      out.int(m.regionEpoch.confVer).int(m.regionEpoch.version);
       packMessage(out, m.message);
       out.int(e.arrivesAt as number);
     },
@@ -103,14 +121,14 @@ const CODECS: { readonly [Event in LoomEvent as Event['type']]?: EventCodec<Even
       type,
       from: node,
       to: from.part(),
-      message: {
+      message: withSharedParts({
         type: 'raft',
         regionId: from.int(),
-        fromPeer: from.part(),
-        toPeer: from.part(),
-        regionEpoch: from.part(),
+        fromPeer: unpackPeer(from),
+        toPeer: unpackPeer(from),
+        regionEpoch: { confVer: from.int(), version: from.int() },
         message: unpackMessage(from),
-      },
+      }),
       arrivesAt: from.int(),
       lostAt: null,
     }),
@@ -231,7 +249,7 @@ const WITH_MARK = AS_JSON + 1;
 /** Sentinel values for the cause's record number: no cause, or the same cause as the previous record. */
 const NO_CAUSE = -1;
 const SAME_CAUSE = -2;
-const WORDS_PER_RECORD = 14;
+const WORDS_PER_RECORD = 18;
 
 /** Packs journal records for transfer to another thread. The records must be consecutive. */
 export function packRecords(records: readonly JournalRecord[]): Packed {
