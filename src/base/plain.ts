@@ -32,6 +32,31 @@ export function clonePlain<T>(value: T): T {
   return copy as T;
 }
 
+/**
+ * A deep copy that shares nothing with its source, but reuses each part of `earlier` that is equal and in the same place.
+ * Neither the copy nor `earlier` may be changed afterward.
+ */
+export function copyReusing<T>(value: T, earlier: unknown): T {
+  if (value === null || typeof value !== 'object') return value;
+  if (Array.isArray(value)) {
+    if (!Array.isArray(earlier)) return clonePlain(value);
+    const items = value.map((item: unknown, i) => copyReusing(item, earlier[i]));
+    const isSame = items.length === earlier.length && items.every((item, i) => item === earlier[i]);
+    return (isSame ? earlier : items) as T;
+  }
+  if (!isRecord(earlier)) return clonePlain(value);
+  // The order of the keys counts too, because code may iterate over them.
+  const earlierKeys = Object.keys(earlier);
+  const copy: Record<string, unknown> = {};
+  let count = 0;
+  let isSame = true;
+  for (const key in value) {
+    copy[key] = copyReusing(value[key], earlier[key]);
+    isSame &&= key === earlierKeys[count++] && copy[key] === earlier[key];
+  }
+  return (isSame && count === earlierKeys.length ? earlier : copy) as T;
+}
+
 /** Freezes a value recursively. A test host freezes all node output this way, to catch later mutation. */
 export function deepFreeze<T>(value: T): T {
   if (value === null || typeof value !== 'object' || Object.isFrozen(value)) return value;

@@ -29,6 +29,24 @@ test('the first savepoint and the two newest stay, however large they are', () =
   expect(keptOf(SAVEPOINT_BYTES_MAX)).toEqual([0, expect.any(Number), 198, 199]);
 });
 
+test('a savepoint shares its unchanged parts with the one before, and nothing with the cluster', () => {
+  const savepoints = new Savepoints();
+  const conductor = { same: [{ a: 1 }], changed: { a: 1 }, reordered: { a: 1, b: 2 } };
+  const add = (records: number) => {
+    const contents = withSize({ conductor, disks: [], followers: null });
+    savepoints.add(records, { ...contents, records, commands: 0 });
+    return savepoints.newest!.conductor as typeof conductor;
+  };
+  const first = add(1);
+  conductor.changed.a = 2;
+  conductor.reordered = { b: 2, a: 1 };
+  const second = add(2);
+  expect(JSON.stringify(second)).toBe(JSON.stringify(conductor));
+  expect(first.changed.a).toBe(1);
+  expect(second.same).toBe(first.same);
+  expect(second.same).not.toBe(conductor.same);
+});
+
 test('a large cluster takes fewer checkpoints', async () => {
   const countOf = async (bytes: number): Promise<number> => {
     let ms = 0;

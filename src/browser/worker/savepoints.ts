@@ -1,7 +1,7 @@
 // Savepoints are in-memory checkpoints of the running history, so that going back in time needs only a short replay.
 // Inactive histories have no savepoints, so they only use memory for their commands.
 
-import { clonePlain } from '../../base/plain.ts';
+import { copyReusing } from '../../base/plain.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { Micros } from '../../tikv/ids.ts';
@@ -50,7 +50,7 @@ export class Savepoints {
     this.#near = near;
   }
 
-  /** Adds a checkpoint. Its conductor state is cloned, because the running cluster may still be using it. */
+  /** Adds a checkpoint. It is copied, because the running cluster may still be using it, and most of the copy is shared with the one before. */
   add(at: Micros, checkpoint: Omit<Savepoint, 'at'>): void {
     const { records, commands, disks, conductor, followers, bytes } = checkpoint;
     const points = this.#points;
@@ -59,8 +59,8 @@ export class Savepoints {
       at,
       records,
       commands,
-      disks,
-      conductor: clonePlain(conductor),
+      disks: copyReusing(disks, this.newest?.disks),
+      conductor: copyReusing(conductor, this.newest?.conductor),
       followers,
       bytes,
     });
