@@ -8,6 +8,8 @@ import type { Plain } from '../base/plain.ts';
 import { settingsFrom } from '../tikv/config.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
+import type { PdCommand } from '../tikv/pd/command.ts';
+import { pdRefusalOf } from './ask-pd-copy.ts';
 import { copyClock } from './clock.ts';
 import type { Command } from './command.ts';
 import { issueCommand, commandRefusal, type SimCommandResult } from './carry-out-command.ts';
@@ -189,6 +191,11 @@ export class Conductor {
   /** Returns why a command would be refused now, or null if it would run. */
   check(command: Command): CommandRefusal | null {
     return commandRefusal(command, this.#sim.validationContext());
+  }
+
+  /** Returns why PD would refuse this request now, or null. It changes nothing. Call it between windows. */
+  pdRefusalOf(request: PdCommand): Promise<string | null> {
+    return pdRefusalOf(this.#sim, request);
   }
 
   get commands(): readonly TimedCommand[] {

@@ -16,6 +16,7 @@ import type { Value, Vocabulary } from '../../base/expression.ts';
 import type { Marked } from '../../sim/mark.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { Micros } from '../../tikv/ids.ts';
+import type { PdCommand } from '../../tikv/pd/command.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -261,6 +262,12 @@ export class LabCore {
       next: this.journal.total,
       records: this.journal.since(since),
     };
+  }
+
+  /** Returns PD's refusal of a request without sending it, or null if PD would accept it. */
+  async foreseePd(request: PdCommand): Promise<LineRefused | null> {
+    const reason = await this.conductor.pdRefusalOf(request);
+    return reason === null ? null : this.#pdRefused(reason);
   }
 
   #pdRefused(sentence: string): LineRefused {

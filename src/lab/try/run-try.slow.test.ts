@@ -1,6 +1,6 @@
 // @ci
 // Tests the tour and the one-click `try` actions, including how they convert the raw sample keys to transactional keys.
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { MEANINGS } from '../dialects/meanings.ts';
 import { storyOf } from '../../projections/explanations/story/story.ts';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
@@ -123,6 +123,24 @@ test.each([1, 3, 7])(
     expect(Object.keys((await after('store')).world.pd.stores)).toHaveLength(stores + 1);
   },
 );
+
+test('a split is tried on a copy of PD alone, and one that PD refuses changes nothing', async () => {
+  const lab = await labOf(3);
+  await runAll(lab, ['put a 1', 'put m 2', 'wait 4s']);
+  const copyOfLab = vi.spyOn(lab.histories!, 'copyOfLab');
+  await runAll(lab, ['try split m', 'wait 3s']);
+  expect(Object.keys(lab.world.regions)).toHaveLength(2);
+  const before = lab.export();
+  expect(await lab.run('try split m')).toMatchObject({
+    kind: 'pd-refused',
+    reason: expect.stringMatching(/already begins at m\. Nothing has changed/),
+  });
+  expect(lab.export()).toBe(before);
+  expect(copyOfLab).not.toHaveBeenCalled();
+  await runAll(lab, ['wait 3s']);
+  const replayed = await labOfRecording(lab.export());
+  expect(replayed.conductor.hash()).toBe(lab.conductor.hash());
+});
 
 test('command annotations survive export and packing, and do not affect the hash', async () => {
   const lab = await earlyVisit(6);

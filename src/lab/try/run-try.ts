@@ -85,17 +85,9 @@ async function runAction(
   if (!offer.ok) return lab.refuse('cannot-try', offer.reason);
   const refused = refuseIfForbidden(lab, allowance, offer.commands);
   if (refused !== null) return refused;
-  // Also dry-run requests to PD, because a rejected one would stay in the recording.
-  const mayFail =
-    offer.setup !== null ||
-    offer.waits !== undefined ||
-    ['split', 'zone'].includes(tryRequest.type) ||
-    // Also dry-run actions that may start a client, because that could exceed the challenge's limits.
-    (allowance !== undefined && offer.clients.length > 0);
-  const copy = mayFail && lab.upstream === null ? await lab.histories?.copyOfLab() : null;
-  const dryRun = copy && (await new ActionRun(copy, allowance).run(offer));
-  if (dryRun?.ok === false)
-    return lab.refuse(dryRun.kind, paragraph([dryRun.reason, t('Nothing has changed.')]));
+  const failure = lab.upstream === null ? await dryRun(lab, offer, allowance) : null;
+  if (failure !== null)
+    return lab.refuse(failure.kind, paragraph([failure.reason, t('Nothing has changed.')]));
   const answer = await new ActionRun(lab, allowance).run(offer);
   // A relative write such as `+10` may have run only the read that it needs. If so, plan it again to do the write.
   if (!offer.isReadFirst || !answer.ok) return answer;
@@ -110,6 +102,28 @@ async function runAction(
     );
   const reason = t('The write had to read the key first, and went no further.');
   return lab.refuse('cannot-try', paragraph([reason, retryOffer.ok ? null : retryOffer.reason]));
+}
+
+/** Returns how the action would fail, if that would leave a trace in the cluster or its recording. Otherwise null. */
+async function dryRun(
+  lab: LabCore,
+  plan: ActionPlan,
+  allowance?: Allowance,
+): Promise<LineRefused | null> {
+  const { setup, waits, clients, commands } = plan;
+  const needsWholeCopy =
+    setup !== null ||
+    waits !== undefined ||
+    // A request to PD or a label may be refused after the commands before it have run.
+    commands.slice(1).some(({ type }) => type === 'pd' || type === 'label') ||
+    // Starting a client could exceed a challenge's limits.
+    (allowance !== undefined && clients.length > 0);
+  const [first] = commands;
+  // A request that PD refuses would stay in the recording.
+  if (!needsWholeCopy) return first?.type === 'pd' ? lab.foreseePd(first.request) : null;
+  const copy = await lab.histories?.copyOfLab();
+  const answer = copy && (await new ActionRun(copy, allowance).run(plan));
+  return answer?.ok === false ? answer : null;
 }
 
 class ActionRefused extends Error {
