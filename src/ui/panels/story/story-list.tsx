@@ -1,6 +1,6 @@
 // Lists the user's actions and their results, newest first. Clicking a row jumps to its time and offers “Why?”.
 
-import { useState, type ReactNode } from 'react';
+import { useState, type CSSProperties, type ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Claim } from '../../../projections/explanations/narrator/narration.ts';
 import { storyOf, type StoryRow } from '../../../projections/explanations/story/story.ts';
@@ -67,8 +67,10 @@ export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): R
   const newest = newestUserRow(rows);
   const keys = keysOf(rows);
   if (rows.length === 0) return <p className="panel-empty">{t('Nothing has happened yet.')}</p>;
+  const clockLength = shortClock(Math.max(...rows.map(({ at }) => at))).length;
+  const style = { '--clock-length': clockLength } as CSSProperties;
   return (
-    <ol className="story" aria-label={t('Story')}>
+    <ol className="story" aria-label={t('Story')} style={style}>
       {rows.map((row, i) => (
         <Row
           key={keys[i]}
