@@ -66,11 +66,13 @@ test('every query uses the shared breakpoints', () => {
   expect(strayBreakpoints(SHEETS.map(read).join('\n'))).toEqual([]);
 });
 
-// With one such rule in the page, Chromium restyles a whole subtree whenever any element gets a new child.
-test('only a class may select all of its siblings', () => {
+// With one such rule in the page, Chromium restyles all those elements in a list whenever the list gets a new item.
+test('only a class may select all of its siblings, or those with a common tag', () => {
   const selectors: string[] = [];
   parse(SHEETS.map(read).join('\n')).walkRules((rule) => void selectors.push(...rule.selectors));
-  const broad = selectors.filter((each) => /[+~] \*/.test(each) && !/\.[\w-]+ [+~] \*/.test(each));
+  const broad = selectors.filter((each) =>
+    /(?<!(?:\.[\w-]+|\]) )[+~] (?:\*|(?:div|span|li|button)\b)/.test(each),
+  );
   expect(broad).toEqual([]);
 });
 

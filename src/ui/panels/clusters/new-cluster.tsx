@@ -157,7 +157,7 @@ function Options<T extends number | string>(props: OptionsProps<T>) {
             checked={option === value}
             onChange={() => onChange(option)}
           />
-          <span>{text(option)}</span>
+          <span className="store-option-text">{text(option)}</span>
         </label>
       ))}
     </fieldset>

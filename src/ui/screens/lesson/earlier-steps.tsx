@@ -120,7 +120,7 @@ function StepList({ scene, steps, isBrief }: ListProps): ReactNode {
             <p>
               {ask && <span>{sceneTextRenderer(scene, steps[i - 1]?.bound)(ask.question)} </span>}
               {title !== null && <strong>{title} </strong>}
-              <span>{say}</span>
+              <span className="earlier-words">{say}</span>
             </p>
           </li>
         );

@@ -127,12 +127,17 @@ export function ReplicaNote(props: Props): ReactNode {
         <Timer card={card} showsAlways={hasNumbers && place === 'below'} room={timerRoom} />
       )}
       {namesRole && (
-        <span data-kind="role" data-tone="plain">
+        <span className="replica-note-text" data-kind="role" data-tone="plain">
           {card.role}
         </span>
       )}
       {note && (
-        <span data-kind={note.kind} data-tone={note.tone} style={{ fontSize: size }}>
+        <span
+          className="replica-note-text"
+          data-kind={note.kind}
+          data-tone={note.tone}
+          style={{ fontSize: size }}
+        >
           {note.kind === 'lock' && <Icon name="lock" />}
           {text}
         </span>
