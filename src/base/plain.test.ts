@@ -14,8 +14,8 @@ const { value } = fc.letrec((tie) => ({
   ),
 }));
 
-test('a copy equals its source, in the order of keys too, whatever the earlier copy is', () => {
-  fc.assert(
+test('a copy equals its source, in the order of keys too, whatever the earlier copy is', async () => {
+  await fc.assert(
     fc.property(value, value, (source, earlier) => {
       const copy = copyReusing(source, deepFreeze(earlier));
       expect(JSON.stringify(copy)).toBe(JSON.stringify(source));
