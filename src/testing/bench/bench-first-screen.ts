@@ -10,13 +10,17 @@ export const measureFirstScreen = (rounds: number): Promise<Measurement[]> =>
   inTurns(rounds, visit);
 
 /** Measures this build, alternating with the one in `LOOM_OLD_DIST` if that is set. */
-export const inTurns = (rounds: number, measure: typeof visit): Promise<Measurement[]> =>
+export const inTurns = (
+  rounds: number,
+  measure: typeof visit,
+  mediansOf = medians,
+): Promise<Measurement[]> =>
   inBrowser(async (browser) => {
     const sites = new Map([['this build', await serveSlowly('dist')]]);
     try {
       const old = process.env['LOOM_OLD_DIST'];
       if (old !== undefined) sites.set('old build', await serveSlowly(old));
-      return await medians(rounds, async () => {
+      return await mediansOf(rounds, async () => {
         const figures: Measurement[] = [];
         for (const [name, site] of sites) figures.push(...(await measure(browser, name, site)));
         return figures;

@@ -7,7 +7,7 @@ import { REGIONS_MAX } from '../../tikv/pd/region-limit.ts';
 import { inTurns } from './bench-first-screen.ts';
 import { tabMegabytes } from './bench-load.ts';
 import { run, watch, withPrefix } from './bench-traffic.ts';
-import { percentile, type Measurement } from './measurements.ts';
+import { mediansOfColdRounds, percentile, type Measurement } from './measurements.ts';
 import type { SlowSite } from './slow-site.ts';
 
 const SIZES = (process.env['LOOM_REGIONS'] ?? `8,64,512,${REGIONS_MAX}`).split(',').map(Number);
@@ -18,12 +18,16 @@ const CLICKS = 12;
 const CLICKS_APART_MS = 2500;
 
 export const measureLargePage = (rounds: number): Promise<Measurement[]> =>
-  inTurns(rounds, async (browser, build, site) => {
-    const figures: Measurement[] = [];
-    for (const size of SIZES)
-      figures.push(...withPrefix(`${build}, ${size} Regions`, await visit(browser, site, size)));
-    return figures;
-  });
+  inTurns(
+    rounds,
+    async (browser, build, site) => {
+      const figures: Measurement[] = [];
+      for (const size of SIZES)
+        figures.push(...withPrefix(`${build}, ${size} Regions`, await visit(browser, site, size)));
+      return figures;
+    },
+    mediansOfColdRounds,
+  );
 
 /** Splits five stores' keys into this many Regions, in rounds that halve every Region. */
 async function splitInto(page: Page, regions: number): Promise<void> {

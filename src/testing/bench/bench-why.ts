@@ -1,7 +1,7 @@
 // Benchmarks the CPU time of “Why?” explanations: for everything that can be asked about in random runs, and for recent
 // events after ten busy minutes.
 
-import { RECORDS_KEPT } from '../../browser/protocol/session-types.ts';
+import { PageJournal } from '../../browser/page/page-journal.ts';
 import type { ClusterLab } from '../../lab/lab.ts';
 import { queryOf } from '../../lab/explain/why-context.ts';
 import { recordsOf } from '../../projections/topics/journal/search.ts';
@@ -58,11 +58,10 @@ async function inRandomRuns(runs: number): Promise<Measurement[]> {
 }
 
 async function afterBusyMinutes(): Promise<Measurement[]> {
-  let kept: JournalRecord[] = [];
-  const lab = await labOf(7, { clients: 3 }, (records) => {
-    if (kept.length > RECORDS_KEPT * 1.25) kept = kept.slice(-RECORDS_KEPT);
-    kept.push(...records);
-  });
+  const journal = new PageJournal();
+  const lab = await labOf(7, { clients: 3 }, (records) =>
+    journal.append(records, records.at(-1)!.at),
+  );
   await runAll(lab, SETUP);
   for (let i = 0; i < 10; i++) {
     const { value } = lab.evaluate("leader('r1')") as { value: unknown };
@@ -71,7 +70,7 @@ async function afterBusyMinutes(): Promise<Measurement[]> {
   const recent: Times = { console: [], page: [] };
   const others: Times = { console: [], page: [] };
   for (const [, subject] of subjectsOf(lab, lab.conductor.now - 20_000_000))
-    timeQuestion(lab, kept, subject, subject.type === 'operation' ? recent : others);
+    timeQuestion(lab, journal.kept, subject, subject.type === 'operation' ? recent : others);
   return [
     ...percentileRows('after ten busy minutes, operations of the last 20 s', recent),
     ...percentileRows('after ten busy minutes, other subjects', others),
