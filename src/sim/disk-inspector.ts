@@ -13,7 +13,7 @@ import { MemoryDisk } from './memory-disk.ts';
 import { NodeLoop } from './node-loop.ts';
 import { planOf, type Recording } from './recording.ts';
 import { replayOn, replayOnTo, type Cut } from './replay.ts';
-import { spacingAfter } from './savepoint-spacing.ts';
+import { newestWithin, spacingAfter } from './savepoint-spacing.ts';
 
 export interface InspectedDisk {
   /** The contents that would survive a power cut at this moment. */
@@ -156,9 +156,7 @@ export class DiskInspector {
     };
     const point = { ...contents, bytes: sizeOf(contents) };
     const points = [...this.#checkpoints, point];
-    const totalSize = (): number => points.reduce((sum, { bytes }) => sum + bytes, 0);
-    while (points.length > 1 && totalSize() > CHECKPOINT_BYTES_MAX) points.shift();
-    this.#checkpoints = points;
+    this.#checkpoints = newestWithin(points, CHECKPOINT_BYTES_MAX, ({ bytes }) => bytes);
     return point;
   }
 }

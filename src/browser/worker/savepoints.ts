@@ -4,6 +4,7 @@
 import { copyReusing } from '../../base/plain.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { MemoryHosts } from '../../sim/memory-hosts.ts';
+import { newestWithin } from '../../sim/savepoint-spacing.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { withSize, type Checkpoint, type JournalReaders } from '../storage/checkpoints.ts';
 
@@ -19,8 +20,9 @@ const LEAST_BYTES = SAVEPOINT_BYTES_MAX / 48;
 /** The two newest, which cover the past that the page shows, the first and one in between stay whatever their size. */
 const POINTS_MIN = 4;
 
+const countedSize = ({ bytes }: Savepoint): number => Math.max(bytes, LEAST_BYTES);
 const totalSize = (points: readonly Savepoint[]): number =>
-  points.reduce((sum, { bytes }) => sum + Math.max(bytes, LEAST_BYTES), 0);
+  points.reduce((sum, point) => sum + countedSize(point), 0);
 
 export class Savepoints {
   /** The savepoints, oldest first. They are immutable, so histories can share them. */
@@ -45,12 +47,10 @@ export class Savepoints {
 
   /** Keeps the newest savepoints from a background replay of this same history. */
   keepNear(replayed: Savepoints): void {
-    const near = [...replayed.#points];
-    while (near.length > 1 && totalSize(near) > NEAR_BYTES_MAX) near.shift();
-    this.#near = near;
+    this.#near = newestWithin(replayed.#points, NEAR_BYTES_MAX, countedSize);
   }
 
-  /** Adds a checkpoint. It is copied, because the running cluster may still be using it, and most of the copy is shared with the one before. */
+  /** Adds a copy of a checkpoint, which the running cluster may still be using. Unchanged parts are shared with the last. */
   add(at: Micros, checkpoint: Omit<Savepoint, 'at'>): void {
     const { records, commands, disks, conductor, followers, bytes } = checkpoint;
     const points = this.#points;
