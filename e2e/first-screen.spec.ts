@@ -4,9 +4,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { root } from '../src/scripts/project.mjs';
+import { answers, promptOf } from './support/gestures.ts';
 import { waitForPhase } from './support/live-page.ts';
 import { expect, freshTest as test, type Locator, type Page } from './support/test.ts';
 import { drawFewerFrames } from './support/fewer-frames.ts';
+import { settled } from './support/settled.ts';
 
 /** The first screen's download budget. If a change exceeds it, lazy-load the new code (src/manual/architecture.md#loading). */
 const BUDGET_KB = 550;
@@ -51,6 +53,45 @@ for (const [name, [address, press]] of Object.entries(PRESSES))
     await expect(headline(page)).toHaveText('Nothing is lost.');
     expect(await killsIn(page)).toBe(1);
   });
+
+for (const [address, key] of [
+  ['/', 'Control+k'],
+  ['/?bench&seed=7', '/'],
+  ['/?scene=elect', 'Control+k'],
+] as const)
+  test(`text typed after ${key} reaches the palette at every stage of loading ${address}`, async ({
+    page,
+  }) => {
+    await page.addInitScript(drawFewerFrames);
+    const releasePage = await blockRequests(page, /\.js$/);
+    const releasePalette = await blockRequests(page, /\/palette-[^/]*\.js$/);
+    await page.goto(address, { waitUntil: 'commit' });
+    await page.waitForFunction(() => document.readyState !== 'loading');
+    if (address === '/') await killButton(page).focus();
+    await page.keyboard.press(key);
+    await page.keyboard.type('help kill');
+    await page.keyboard.press('Shift+Enter');
+    await page.keyboard.type('k k');
+    releasePage();
+    await page.locator('.bench-palette').waitFor({ state: 'attached' });
+    await page.locator('[data-node]').first().waitFor();
+    await page.keyboard.type(' k/k');
+    releasePalette();
+    await expect(promptOf(page)).toHaveValue('k k k/k');
+    await expect(answers(page)).toContainText('help kill');
+    await settled(page);
+    await expect(promptOf(page)).toBeFocused();
+    expect(await killsIn(page)).toBe(0);
+  });
+
+test('Esc takes back a Ctrl+K that came before the scripts', async ({ page }) => {
+  await page.addInitScript(drawFewerFrames);
+  const release = await openEarly(page);
+  for (const key of ['Control+k', 'a', 'Escape', 'k']) await page.keyboard.press(key);
+  release();
+  await expect(headline(page)).toHaveText(/^S\d.* is down\.$/);
+  await expect(promptOf(page)).toBeHidden();
+});
 
 test('a click that spans the start of the cluster is not lost', async ({ page }) => {
   const release = await openEarly(page);

@@ -72,9 +72,13 @@ export function Starting() {
   const { isStalled } = useUpdates();
   if (isStalled) return <Stalled />;
   return (
-    <LastPicture>
-      <PhasePage phase={{ name: 'starting' }} />
-    </LastPicture>
+    <>
+      {/* While this marker is present, a script in index.html holds what is typed for the palette. */}
+      <span hidden data-starting />
+      <LastPicture>
+        <PhasePage phase={{ name: 'starting' }} />
+      </LastPicture>
+    </>
   );
 }
 

@@ -17,13 +17,21 @@ interface Typed {
 /** Represents a line break in the single-line field, because a pasted table's columns depend on line breaks. */
 export const LINE_BREAK = '↵';
 
+const inOneLine = (text: string): string => text.replace(/\r?\n/g, LINE_BREAK);
+
+declare global {
+  interface Window {
+    /** What a script in index.html holds of the user's typing while the page is loading. */
+    loomTyped?: { readonly field: HTMLTextAreaElement; readonly entered: readonly Entered[] };
+  }
+}
+
 let early: { readonly field: HTMLInputElement; readonly entered: Entered[] } | null = null;
 
-export function startEarlyLine(text: string): void {
+export function startEarlyLine(text: string, entered: Entered[] = []): void {
   if (early !== null) return early.field.focus();
   const field = document.createElement('input');
-  const entered: Entered[] = [];
-  Object.assign(field, { className: 'unseen palette-early', value: text, autocapitalize: 'off' });
+  Object.assign(field, { className: 'palette-early', value: text, autocapitalize: 'off' });
   field.setAttribute('aria-label', t('Command'));
   field.addEventListener('keydown', (event) => {
     if (event.key === 'Tab' || (event.key === '/' && field.value === '')) event.preventDefault();
@@ -35,11 +43,22 @@ export function startEarlyLine(text: string): void {
     const pasted = event.clipboardData?.getData('text') ?? '';
     event.preventDefault();
     const { selectionStart: start, selectionEnd: end } = field;
-    field.setRangeText(pasted.replace(/\r?\n/g, LINE_BREAK), start ?? 0, end ?? 0, 'end');
+    field.setRangeText(inOneLine(pasted), start ?? 0, end ?? 0, 'end');
   });
   document.body.append(field);
   field.focus();
   early = { field, entered };
+}
+
+/** Takes over what was typed while the page was loading, and returns whether the user has asked for the palette. */
+export function adoptTyped(): boolean {
+  const typed = window.loomTyped;
+  if (typed === undefined) return false;
+  delete window.loomTyped;
+  const entered = typed.entered.map((line) => ({ ...line, text: inOneLine(line.text) }));
+  startEarlyLine(inOneLine(typed.field.value), entered);
+  typed.field.remove();
+  return true;
 }
 
 /** Whether a line was entered and has not run yet. */

@@ -1,6 +1,6 @@
 // Opens and closes the command palette on every screen. Handles its shortcuts, switching to the workbench, and focus.
 
-import { useEffect, type ReactNode } from 'react';
+import { useLayoutEffect, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { openWorkbench } from '../../actions/cluster-screen.ts';
 import { lazily } from '../../components/lazy-component.ts';
@@ -15,7 +15,13 @@ import {
 import { usePanels } from '../../state/selection/panels.ts';
 import { showAnswer } from '../../state/selection/viewer-store.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { hasEarlyLines, PROMPT_ID, startEarlyLine, takeEarlyLine } from './early-line.ts';
+import {
+  adoptTyped,
+  hasEarlyLines,
+  PROMPT_ID,
+  startEarlyLine,
+  takeEarlyLine,
+} from './early-line.ts';
 import { placementOf, type PalettePlacement } from './placement.ts';
 import { Loading } from '../../components/loading.tsx';
 
@@ -27,7 +33,8 @@ export function PaletteHost({ hasCluster }: { readonly hasCluster: boolean }): R
   const isPage = useRoute(
     (route) => placementOf(route, { hasCluster, isChallenge: false }) === 'page',
   );
-  useEffect(() => hostPalette(hasCluster), [hasCluster]);
+  // A layout effect leaves no moment after loading in which a typed key could act as a shortcut.
+  useLayoutEffect(() => hostPalette(hasCluster), [hasCluster]);
   return (
     isOpen &&
     isPage && (
@@ -76,6 +83,10 @@ function hostPalette(hasCluster: boolean): () => void {
       if (now.side !== before.side && !isInPalette()) closePalette();
     }),
   ];
+  if (adoptTyped()) {
+    if (placement() === null) refuse();
+    openPalette();
+  }
   return () => {
     closePalette();
     for (const stop of stops) stop();
@@ -86,10 +97,10 @@ const isCommandK = ({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent):
   key.toLowerCase() === 'k' && (ctrlKey || metaKey) && !altKey && !shiftKey;
 
 /** Says that a screen has no palette, because the user would otherwise go on typing, and each letter is a shortcut. */
-function refusal(event: KeyboardEvent): (() => void) | null {
-  if (!isCommandK(event) || isInside(event, FIELDS)) return null;
-  return () => showAnswer(t('Search is not available on this screen.'), true);
-}
+const refuse = (): void => showAnswer(t('Search is not available on this screen.'), true);
+
+const refusal = (event: KeyboardEvent): (() => void) | null =>
+  isCommandK(event) && !isInside(event, FIELDS) ? refuse : null;
 
 function keyAction(event: KeyboardEvent): (() => void) | null {
   const { key, ctrlKey, metaKey, altKey } = event;
