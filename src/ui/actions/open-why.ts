@@ -25,7 +25,7 @@ import { setViewer, showAnswer, showStatus, useViewer } from '../state/selection
 import { useShownStep, useWhyMarks } from '../state/selection/why-marks.ts';
 import { useWhy, type WhyTarget } from '../state/selection/why-store.ts';
 import type { Live } from '../state/cluster/live.ts';
-import { answerAbout, operationIn, usesFullHistory } from './why-answer.ts';
+import { answerAbout, operationIn, regionAbout, usesFullHistory } from './why-answer.ts';
 import { wallClock } from '../clock/wall-clock.ts';
 import { headlineWhy } from './headline-why.ts';
 import { onCommand } from './on-command.ts';
@@ -90,7 +90,8 @@ export function openWhy(live: Live, about: WhyTarget | null, step?: number): voi
   const knownUpTo = usesFullHistory(about) ? cutAt(source.live, source.liveAt()) : askedAt;
   const answer = answerAbout(live, about);
   const op = routeKindOf(routeNow()) === 'cluster' ? operationIn(about) : null;
-  useWhy.setState({ open: { about, answer, askedAt, knownUpTo, wasPlaying } });
+  const region = regionAbout(live, about, answer);
+  useWhy.setState({ open: { about, answer, region, askedAt, knownUpTo, wasPlaying } });
   if (isOnBench(routeNow())) {
     setViewer({ selection: null, panelOpen: false });
     showSide('why');
@@ -155,7 +156,8 @@ function moveTo({ source }: Live, summary: WhySummary, index: number | null): vo
 
 function highlight({ steps, trace }: WhySummary, current: number | null): void {
   const marks = { steps: steps.map(({ at }) => at), current, op: trace?.op ?? null };
-  useWhyMarks.setState({ marks: { ...marks, show: showWhyStep } });
+  const region = useWhy.getState().open?.region ?? null;
+  useWhyMarks.setState({ marks: { ...marks, region, show: showWhyStep } });
   const step = current === null ? undefined : steps[current];
   const shown = step && { node: step.node, exchange: step.exchange ?? null };
   useShownStep.setState({ step: shown ? { ...shown, number: (current ?? 0) + 1 } : null });

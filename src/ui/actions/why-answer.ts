@@ -80,6 +80,14 @@ export function answerAbout(live: Live, selection: WhyTarget): WhyAnswer {
   return lag.isLate ? merged(safeTs, answer) : merged(answer, safeTs);
 }
 
+/** Returns the Region that a question names, or else the first one that its answer makes a claim about. */
+export function regionAbout(live: Live, about: WhyTarget, { claims }: WhyAnswer): RegionId | null {
+  const subject = subjectOf(about, live.source.world, regionNow(live));
+  if (subject.type === 'out' && subject.stopped !== null) return subject.stopped;
+  const regions = [subject, ...claims].map((each) => ('region' in each ? each.region : null));
+  return regions.find((region) => typeof region === 'number') ?? null;
+}
+
 /** Merges two explanations by appending the second one's reasons and steps to the first. */
 function merged(first: WhyAnswer, { reasons, chain }: WhyAnswer): WhyAnswer {
   const more = chain.filter((step) => !first.chain.some(({ n }) => n === step.n));

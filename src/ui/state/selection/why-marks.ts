@@ -1,7 +1,7 @@
 // Holds the step markers that an open “Why?” explanation draws on the timeline and in the picture.
 
 import { create } from 'zustand';
-import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { blankWhenDetached } from './detached.ts';
 
 export interface WhyMarks {
@@ -11,6 +11,8 @@ export interface WhyMarks {
   readonly current: number | null;
   /** The operation being explained, if any. */
   readonly op: number | null;
+  /** The Region that the explanation is about, if any. */
+  readonly region: RegionId | null;
   /** Moves the picture to a step. */
   readonly show: (index: number) => void;
 }

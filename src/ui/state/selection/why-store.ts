@@ -4,6 +4,7 @@ import { create } from 'zustand';
 import type { WhySubject } from '../../../projections/explanations/why/answer/subject.ts';
 import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
 import type { Cut } from '../../../sim/replay.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
 import type { Selection } from './viewer-store.ts';
 
 /** Something that the user can ask “Why?” about. Traffic and the subject of a headline cannot be selected. */
@@ -24,6 +25,8 @@ export interface OpenWhy {
   /** The subject of the question. It is stored here because opening the panel clears the selection. */
   readonly about: WhyTarget;
   readonly answer: WhyAnswer;
+  /** The Region that the answer is about, if any. */
+  readonly region: RegionId | null;
   /** The moment that was on the screen when the question was asked. */
   readonly askedAt: Cut;
   /** The end of the history that the answer is based on. It is later if the answer tells how things turned out. */

@@ -1,4 +1,4 @@
-// Finds the keys and Regions that the user or a lesson is focused on.
+// Finds the keys and Regions that the user, a lesson or a “Why?” answer is focused on.
 
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import { NONE } from '../../../base/lists.ts';
@@ -12,6 +12,7 @@ import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { highlightShown, useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer, type KeyEntity } from '../../state/selection/viewer-store.ts';
+import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useDetached } from '../../state/selection/detached.ts';
 
 export interface Attention {
@@ -27,6 +28,7 @@ export function useAttention(requested: readonly Bytes[] = NONE, topic?: Picture
   const region = useViewer((viewer) => viewer.region);
   const isDetached = useDetached() !== null;
   const highlight = useScene((scene) => (isDetached ? NONE : highlightShown(scene)));
+  const explained = useWhyMarks(({ marks }) => (isDetached ? null : (marks?.region ?? null)));
   return useModel(
     (world) => {
       const highlighted = (pattern: RegExp): string[] =>
@@ -45,9 +47,9 @@ export function useAttention(requested: readonly Bytes[] = NONE, topic?: Picture
           .map(({ space, key }) => boundOf(space, key)),
       ];
       const inLesson = highlighted(/^region:r(\d+)$/).map(Number);
-      const regions = [message?.region ?? null, region, ...inLesson];
+      const regions = [explained, message?.region ?? null, region, ...inLesson];
       return { keys, regions: regions.filter((id) => id !== null) };
     },
-    [selection, region, highlight, requested, topic],
+    [selection, region, explained, highlight, requested, topic],
   );
 }

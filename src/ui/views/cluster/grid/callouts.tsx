@@ -12,10 +12,12 @@ import { overlaps, type Box } from '../../../drawing/geometry.ts';
 import { boxIn, clamp, idOf } from '../layout/layout.ts';
 import { styleOf } from '../parts/place.ts';
 import type { ShapeProps } from '../parts/picture-shape.ts';
-import { LEAST_WIDTH } from './card-space.ts';
+import { cardSpace, LEAST_WIDTH } from './card-space.ts';
+import { numberIn } from './column-head.tsx';
 import { COLUMN_HEAD } from './grid-layout.ts';
 import { lockedLabel } from './replica-note.tsx';
-import { StripeNumbers } from './stripe-numbers.tsx';
+import { StripeNumbers, stripeNumbersOf, type StripeNumber } from './stripe-numbers.tsx';
+import { StripeAxis } from './stripes.tsx';
 
 interface Callout {
   readonly startKey: Bytes;
@@ -34,7 +36,14 @@ export function lockedIn(cards: readonly CardModel[], startKey: Bytes): Bytes[] 
   return [...new Set(running.flatMap(({ lockedKeys }) => lockedKeys))];
 }
 
-function calloutsOf({ layout, remarks }: ShapeProps, fullest: RegionId | null): Callout[] {
+/** The rank of a label that names a Region that the selection, a lesson or a “Why?” answer points at. */
+const POINTED_AT = -1;
+
+function calloutsOf(
+  { layout, remarks, opening, options }: ShapeProps,
+  fullest: RegionId | null,
+  numbers: readonly StripeNumber[],
+): Callout[] {
   const { plan, boxes, cards } = layout;
   return plan.ranges.flatMap(({ region, startKey }) => {
     const column = boxIn(boxes, idOf.column(startKey));
@@ -58,6 +67,15 @@ function calloutsOf({ layout, remarks }: ShapeProps, fullest: RegionId | null): 
     }
     if (region === fullest)
       found.push({ startKey, column, words: t('fullest'), tone: 'replication', rank: 3 });
+    const needsName =
+      opening.pointedAt.includes(region) &&
+      !options.hidesRegion &&
+      !numbers.some((number) => number.region === region) &&
+      numberIn({ region }, cardSpace(plan, startKey)) === '';
+    if (needsName) {
+      const words = t('Region {region}', { region });
+      found.push({ startKey, column, words, tone: remark?.tone ?? 'plain', rank: POINTED_AT });
+    }
     return found;
   });
 }
@@ -69,21 +87,30 @@ export function Callouts(props: ShapeProps & { readonly fullest: RegionId | null
     .filter(({ width }) => width >= LEAST_WIDTH.marks)
     .map((box) => ({ ...box, width: box.width - 10 }));
   const left = boxIn(boxes, plan.stores[0] ?? '').x + plan.storeHead - 6;
-  const callouts = calloutsOf(props, props.fullest).toSorted((a, b) => a.rank - b.rank);
-  const labels = callouts.map(({ startKey, column, words, tone, isLock }, i) => {
+  const numbers = stripeNumbersOf(props);
+  const callouts = calloutsOf(props, props.fullest, numbers).toSorted((a, b) => a.rank - b.rank);
+  const placed: Box[] = [];
+  const onAxis = new Set<string>();
+  const labels = callouts.map(({ startKey, column, words, tone, isLock, rank }, i) => {
     const width = textWidth(words, 12, true) + (isLock ? 22 : 10);
     const center = column.x + column.width / 2;
+    // Where stripes have numbers, a label moves up to the keys' line. It appears there only once, to leave some keys.
+    const isOnAxis = numbers.length > 0 && column.width < LEAST_WIDTH.disc;
+    if (isOnAxis && onAxis.has(words)) return null;
+    const y = column.y + (isOnAxis ? 1 : COLUMN_HEAD - HEIGHT - 3);
     // A label may slide sideways, for as long as it still covers its own column.
-    const box = [center - width / 2, column.x, column.x + column.width - 2 - width]
-      .map((x) => ({
-        x: clamp(left, x, plan.width - width),
-        y: column.y + COLUMN_HEAD - HEIGHT - 3,
-        width,
-        height: HEIGHT,
-      }))
-      .find((it) => !taken.some((other) => overlaps(it, other)));
+    const places = [center - width / 2, column.x, column.x + column.width - 2 - width].map((x) => ({
+      x: clamp(left, x, plan.width - width),
+      y,
+      width,
+      height: HEIGHT,
+    }));
+    const box =
+      places.find((it) => ![...taken, ...placed].some((other) => overlaps(it, other))) ??
+      (rank === POINTED_AT ? places[0] : undefined);
     if (box === undefined) return null;
-    taken.push(box);
+    placed.push(box);
+    if (isOnAxis) onAxis.add(words);
     return (
       <p
         key={i}
@@ -99,11 +126,11 @@ export function Callouts(props: ShapeProps & { readonly fullest: RegionId | null
       </p>
     );
   });
-  const heads = props.layout.ranges.map(({ startKey }) => boxIn(boxes, idOf.column(startKey)));
   return (
     <>
+      <StripeAxis {...props} taken={placed} />
+      <StripeNumbers numbers={numbers} />
       {labels}
-      <StripeNumbers {...props} taken={[...taken, ...heads]} />
     </>
   );
 }

@@ -66,21 +66,24 @@ function nameOf(range: DrawnRange, { size, width }: CardSpace): { text: string; 
   return { text: fitting([...starts, ''], 11.5, width), size: 12 };
 }
 
-const idWordings = ({ region }: DrawnRange): string[] => [
+const idWordings = ({ region }: Pick<DrawnRange, 'region'>): string[] => [
   t('Region {region}', { region }),
   `${region}`,
 ];
 
-/** The small line above a narrow column's keys, by which a reader finds the Region that a sentence names. */
+/** Returns the wording of a Region's number that fits above its column's keys, or an empty string. */
+export function numberIn(range: Pick<DrawnRange, 'region'>, { size, width }: CardSpace): string {
+  if (size === 'stripe') return '';
+  // Discs get the bare number, because the word would fit above only those with a short one.
+  const ids = idWordings(range).slice(size === 'disc' ? 1 : 0);
+  return ids.find((it) => textWidth(it, 12) <= width) ?? '';
+}
+
+/** The small line above a column's keys, by which a reader finds the Region that a sentence names. */
 function numberOf(props: ColumnHeadProps): string {
   const { range, space, hidesRegion } = props;
-  const ids = idWordings(range);
-  const isInState = space.size === 'marks' && stateWordings(props)[0] === ids[0];
-  if (hidesRegion || isInState) return '';
-  // Discs get the bare number, because the word would fit above only those with a short one.
-  return (
-    ids.slice(space.size === 'disc' ? 1 : 0).find((it) => textWidth(it, 12) <= space.width) ?? ''
-  );
+  const isInState = space.size === 'marks' && stateWordings(props)[0] === idWordings(range)[0];
+  return hidesRegion || isInState ? '' : numberIn(range, space);
 }
 
 function cutWordings({ cuts: [cut] }: DrawnRange): string[] {
@@ -104,7 +107,10 @@ export const ColumnHead = memo(function ColumnHead(props: ColumnHeadProps): Reac
     remark?.words,
   ];
   const label = series(facts.flatMap((it) => it || []));
-  const number = isWide ? '' : numberOf(props);
+  const details = isWide
+    ? detailsOf(props, space.width - textWidth(name.text, name.size, true))
+    : null;
+  const number = details?.idWords ? '' : numberOf(props);
   const box = { x: space.x, y: props.y, width: space.width, height: COLUMN_HEAD };
   return (
     <div
@@ -133,9 +139,7 @@ export const ColumnHead = memo(function ColumnHead(props: ColumnHeadProps): Reac
             {name.text}
           </button>
         )}
-        {isWide && (
-          <Details {...props} room={space.width - textWidth(name.text, name.size, true)} />
-        )}
+        {details && <Details {...props} details={details} />}
       </p>
       {fill && !hidesRegion && <Meter {...props} fill={fill} />}
       {isWide && <Ruler {...props} />}
@@ -149,8 +153,10 @@ export const ColumnHead = memo(function ColumnHead(props: ColumnHeadProps): Reac
   );
 }, equalPlain);
 
-/** Chooses the words beside a wide column's name, as far as they fit. Its state comes first. */
-function detailsOf(props: ColumnHeadProps, width: number) {
+type DetailWords = Readonly<Record<'cut' | 'state' | 'members' | 'amount' | 'idWords', string>>;
+
+/** Chooses the words beside a wide column's name, state first. An id that does not fit here goes above the name. */
+function detailsOf(props: ColumnHeadProps, width: number): DetailWords {
   const { range, remark, hidesRegion, isPointedAt } = props;
   const { region, fill, membership } = range;
   let room = width;
@@ -178,10 +184,10 @@ function detailsOf(props: ColumnHeadProps, width: number) {
   return { cut, state, members, amount, idWords: idFirst || take(id) };
 }
 
-function Details(props: ColumnHeadProps & { readonly room: number }): ReactNode {
+function Details(props: ColumnHeadProps & { readonly details: DetailWords }): ReactNode {
   const { remark } = props;
   const { region } = props.range;
-  const { cut, state, members, amount, idWords } = detailsOf(props, props.room);
+  const { cut, state, members, amount, idWords } = props.details;
   return (
     <>
       {idWords && props.isLive ? (

@@ -3,6 +3,7 @@
 
 import type { ReactNode } from 'react';
 import { textWidth } from '../../../../language/text-width.ts';
+import type { RegionId } from '../../../../tikv/ids.ts';
 import { overlaps, type Box } from '../../../drawing/geometry.ts';
 import { boxIn, idOf } from '../layout/layout.ts';
 import { styleOf } from '../parts/place.ts';
@@ -11,30 +12,40 @@ import { COLUMN_HEAD } from './grid-layout.ts';
 
 const LINE = 12;
 
-/** `taken` are the places of the labels that share these lines. A number gives way to them. */
-export function StripeNumbers({
+export interface StripeNumber {
+  readonly region: RegionId;
+  readonly box: Box;
+}
+
+/** Places the stripes' numbers. There are none unless all fit, but one that would reach into a card's head is left out. */
+export function stripeNumbersOf({
   layout: { plan, boxes, ranges },
   options,
-  taken,
-}: ShapeProps & { readonly taken: readonly Box[] }): ReactNode {
-  if (options.hidesRegion) return null;
+}: ShapeProps): StripeNumber[] {
+  if (options.hidesRegion) return [];
   const drawn = new Set(ranges.map(({ startKey }) => startKey));
-  const numbers: { region: number; box: Box }[] = [];
+  const numbers: StripeNumber[] = [];
   for (const [i, { region, startKey }] of plan.ranges.entries()) {
     if (drawn.has(startKey)) continue;
     const column = boxIn(boxes, idOf.column(startKey));
     const width = textWidth(`${region}`, LINE);
     // Region numbers follow no order, so a few of them would not help to find the rest.
-    if (width + 4 > 2 * column.width) return null;
+    if (width + 4 > 2 * column.width) return [];
     const x = Math.min(column.x + (column.width - width) / 2, plan.width - width);
     const y = column.y + COLUMN_HEAD - LINE * (2 - (i % 2));
     numbers.push({ region, box: { x, y, width, height: LINE } });
   }
-  return numbers
-    .filter(({ box }) => !taken.some((other) => overlaps(box, other)))
-    .map(({ region, box }) => (
-      <span key={box.x} className="stripe-number" style={styleOf(box)} aria-hidden="true">
-        {region}
-      </span>
-    ));
+  const heads = ranges.map(({ startKey }) => boxIn(boxes, idOf.column(startKey)));
+  return numbers.filter(({ box }) => !heads.some((head) => overlaps(box, head)));
 }
+
+export const StripeNumbers = ({
+  numbers,
+}: {
+  readonly numbers: readonly StripeNumber[];
+}): ReactNode =>
+  numbers.map(({ region, box }) => (
+    <span key={box.x} className="stripe-number" style={styleOf(box)} aria-hidden="true">
+      {region}
+    </span>
+  ));

@@ -8,7 +8,7 @@ import { t } from '../../../../language/translate.ts';
 import type { Tone } from '../../../../projections/pictures/cluster/parts.ts';
 import { borderText, type PictureRange } from '../../../../projections/pictures/cluster/ranges.ts';
 import type { ReplicaStatus } from '../../../../projections/topics/raft/replica-status.ts';
-import type { Box } from '../../../drawing/geometry.ts';
+import { overlaps, type Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { boxIn, clamp, idOf } from '../layout/layout.ts';
 import { styleOf } from '../parts/place.ts';
@@ -85,24 +85,27 @@ export function Stripes(props: ShapeProps): ReactNode {
     paint(context, props, stripes);
   });
   return (
-    <>
-      <canvas
-        ref={canvas}
-        className="cluster-layer"
-        width={Math.round(width * density)}
-        height={Math.round(height * density)}
-        aria-hidden="true"
-        data-theme={theme}
-        data-mark="stripe"
-      />
-      {axisOf(stripes).map(({ box, words }) => (
-        <span key={box.x} className="cluster-axis" style={styleOf(box)} aria-hidden="true">
-          {words}
-        </span>
-      ))}
-    </>
+    <canvas
+      ref={canvas}
+      className="cluster-layer"
+      width={Math.round(width * density)}
+      height={Math.round(height * density)}
+      aria-hidden="true"
+      data-theme={theme}
+      data-mark="stripe"
+    />
   );
 }
+
+/** `taken` are the places of the callouts. A key gives way to them. */
+export const StripeAxis = (props: ShapeProps & { readonly taken: readonly Box[] }): ReactNode =>
+  axisOf(stripesOf(props))
+    .filter(({ box }) => !props.taken.some((other) => overlaps(box, other)))
+    .map(({ box, words }) => (
+      <span key={box.x} className="cluster-axis" style={styleOf(box)} aria-hidden="true">
+        {words}
+      </span>
+    ));
 
 /** Labels the start keys of stripes, wherever a label ends before the next one and before the next card. */
 function axisOf(stripes: readonly Stripe[]): { box: Box; words: string }[] {
@@ -130,7 +133,7 @@ function paint(
   };
   for (const { range, box } of stripes) {
     const color = REMARK_COLORS[remarks[range.region]?.tone ?? 'plain'];
-    if (color) add(color, box, box.y + 26, 5);
+    if (color) add(color, box, box.y + 25, 4);
   }
   for (const store of layout.plan.stores) {
     const row = boxIn(layout.boxes, store);
