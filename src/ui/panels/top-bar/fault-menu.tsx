@@ -7,31 +7,37 @@ import type { World } from '../../../projections/state/world.ts';
 import { actionById } from '../../actions/table/action-table.ts';
 import { actAll } from '../../actions/tools.ts';
 import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
-import { useLive, useModel } from '../../state/cluster/live.ts';
+import { useLive, useLiveModel, useModel } from '../../state/cluster/live.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
-import { faultsOf } from './fault-list.ts';
+import { faultsOf, type ListedFault } from './fault-list.ts';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { challengeBan } from '../../state/lesson/referee-store.ts';
 
 const canHeal = (world: World): boolean =>
   repairAll(world).length > 0 && challengeBan(world, { commands: repairAll(world) }) === null;
 
+const withoutRepair = (fault: ListedFault): ListedFault => ({ ...fault, mend: [], mending: '' });
+
 export function FaultMenu() {
   const live = useLive();
   const isRuleSecret = useScene(isCaseOpen);
-  const faults = useModel(
+  const shown = useModel(
     (world) =>
       faultsOf(world, isRuleSecret).map((fault) =>
-        challengeBan(world, { commands: fault.mend }) === null
-          ? fault
-          : { ...fault, mend: [], mending: '' },
+        challengeBan(world, { commands: fault.mend }) === null ? fault : withoutRepair(fault),
       ),
     [isRuleSecret],
   );
-  const isHealable = useModel(canHeal);
-  // Hide the menu while a “Why?” explanation is showing the past, where a repair would branch off a new history.
+  // The steps of a “Why?” explanation may precede the faults, so the menu then lists those of the present. It offers no
+  // repair, which would branch off a new history at that step.
   const isExplaining = useWhyMarks(({ marks }) => marks !== null);
-  if (faults.length === 0 || isExplaining) return null;
+  const present = useLiveModel(
+    (world) => (isExplaining ? faultsOf(world, isRuleSecret).map(withoutRepair) : null),
+    [isExplaining, isRuleSecret],
+  );
+  const faults = present ?? shown;
+  const isHealable = useModel(canHeal) && !isExplaining;
+  if (faults.length === 0) return null;
   return (
     <Menu
       align="end"

@@ -161,3 +161,11 @@ test('in a challenge, the breakdown shows the bottleneck and blames nothing on t
   const answer = page.css('.why-panel').textContent.replace('Time is paused while you read.', '');
   expect(answer).not.toMatch(/\byou\b|What if/i);
 });
+
+test('the count of active faults stays visible at every step, but offers no repair in the past', async () => {
+  const { page } = await askAboutSlowWrite();
+  await page.click(page.css('.why-steps li:first-child button'));
+  await page.click('1 fault');
+  expect(page.texts('[role=menuitem]')).toEqual([expect.stringContaining('S1')]);
+  expect(page.texts('[role=menuitem]:not([aria-disabled=true])')).toEqual([]);
+});
