@@ -7,7 +7,7 @@ import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
 import { movesOf } from '../../state/pd.ts';
 import { commandText } from '../../topics/commands/command-words.ts';
 import { journalWords } from '../../topics/journal/journal-sentences.ts';
-import { duration, listed, nameIn, nodeName, nodeNames, shown } from '../../state/format.ts';
+import { duration, listed, nameIn, nodeName, nodeNames } from '../../state/format.ts';
 import type { ActivityItem, SingleEvent, ActivityTopic } from '../../state/activity.ts';
 import type { World } from '../../state/world.ts';
 import { needSentence } from '../../topics/raft/catch-up-words.ts';
@@ -16,8 +16,7 @@ import { asSentence, withoutPeriod } from '../../topics/wording/line.ts';
 import { endedHeadline } from '../../topics/clients/outcome-words.ts';
 import { actorSubject, AS_USER, type Perspective } from '../../topics/wording/perspective.ts';
 import { changeText, requestsText, keepingUpText } from './traffic-rows.ts';
-import { firstFew } from '../../topics/clients/request-words.ts';
-import type { Bytes } from '../../../base/bytes.ts';
+import { fewKeys } from '../../topics/clients/request-words.ts';
 import { isRequestsLoad } from '../../../tikv/client/load.ts';
 
 /** An invariant violation. The checkers run outside the simulation, so violations are not part of `World`. */
@@ -27,9 +26,6 @@ export interface BrokenInvariant {
   /** The number of the journal record that violated the invariant. */
   readonly record: number;
 }
-
-const fewKeys = (keys: readonly Bytes[]): string =>
-  keys.length > 3 ? firstFew(keys, 2, shown) : keysWord(keys);
 
 export function itemText(item: ActivityItem, perspective: Perspective = AS_USER): string {
   const { count } = item;
@@ -68,7 +64,7 @@ export function itemText(item: ActivityItem, perspective: Perspective = AS_USER)
         { store: nodeName(item.store), snapshots: item.snapshots },
       );
     case 'locked':
-      return t('{txn} locked {keys}.', { txn: nameWord(item.txn), keys: keysWord(item.keys) });
+      return t('{txn} locked {keys}.', { txn: nameWord(item.txn), keys: fewKeys(item.keys) });
     case 'lock-settled':
       return t(
         '{client} {status, select, committed {committed} pushed {read past} other {rolled back}} the lock on {key}.',
@@ -78,13 +74,16 @@ export function itemText(item: ActivityItem, perspective: Perspective = AS_USER)
       const { region, before, after } = item;
       if (item.byLoad)
         return count === 1
-          ? t('Heavy reads split Region {region} at {keys}.', { region, keys: listed(item.keys) })
+          ? t('Heavy reads split Region {region} at {keys}.', {
+              region,
+              keys: fewKeys(item.keys, String),
+            })
           : t(
               'Heavy reads split {before, plural, one {# Region} other {# Regions}} into {after, number}.',
               { before, after },
             );
       return count === 1
-        ? t('Region {region} split at {keys}.', { region, keys: listed(item.keys) })
+        ? t('Region {region} split at {keys}.', { region, keys: fewKeys(item.keys, String) })
         : t('{before, plural, one {# Region} other {# Regions}} split into {after, number}.', {
             before,
             after,

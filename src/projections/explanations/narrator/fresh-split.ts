@@ -3,7 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import { newestItem } from '../../state/activity.ts';
-import { listed } from '../../state/format.ts';
+import { fewKeys } from '../../topics/clients/request-words.ts';
 import type { SplitMark } from '../../state/timeline.ts';
 import type { UserCommand } from '../../state/user-commands.ts';
 import type { World } from '../../state/world.ts';
@@ -79,7 +79,10 @@ function wordsOf({ timeline }: World, { at, region, isFull, byLoad }: SplitMark)
       ),
     };
   const marks = timeline.splits.filter((each) => each.at === at && each.region === region);
-  const keys = listed(marks.map(({ key }) => key));
+  const keys = fewKeys(
+    marks.map(({ key }) => key),
+    String,
+  );
   return fitHeadline(
     isFull
       ? t('Region {region} was full, so it split at {keys}.', { region, keys })

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { byHand } from '../../../testing/harness/drivers/by-hand.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { firstVisit } from '../../../testing/harness/drivers/new-user.ts';
+import { linesForRegions } from '../../../testing/fixtures/many-regions.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { narrate } from '../narrator/narrate.ts';
 import { storyOf } from './story.ts';
@@ -119,4 +120,14 @@ test('only the last power cut before the first action is listed', async () => {
 test('a transaction’s read is listed under the name that its step has', async () => {
   const rows = storyOf((await byHand('1 read ann')).world).map(({ text }) => text);
   expect(rows.slice(0, 2).join(' ')).toMatch(/^A read ann\s=\s100\. You asked A to read ann\.$/);
+});
+
+test('a split at many keys names a few of them and counts the rest', async () => {
+  const lab = await labOf();
+  await runAll(lab, ['wait 4s', ...linesForRegions(41)]);
+  const story = storyOf(lab.world)
+    .map(({ text }) => text)
+    .join(' ');
+  expect(story).toContain('Region 1 split at k00001, k00002 and 38 more.');
+  expect(story).not.toContain('k00003');
 });

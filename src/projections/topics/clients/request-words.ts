@@ -6,7 +6,7 @@ import { t } from '../../../language/translate.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
-import { duration, series, shown } from '../../state/format.ts';
+import { duration, listed, series, shown } from '../../state/format.ts';
 import { keysWord, nameWord } from '../transactions/txn-words.ts';
 
 /** Describes a request as an infinitive phrase, such as `write a = 3`, for templates like `c1 asked to {operation}`. */
@@ -96,6 +96,10 @@ export function firstFew<Item>(
     ? t('{first} and {count, number} more', { first, count: items.length - limit })
     : first;
 }
+
+/** Lists up to three keys, or else names two and counts the rest: `a, b and 7 more`. */
+export const fewKeys = (keys: readonly Bytes[], words: (key: Bytes) => string = shown): string =>
+  keys.length > 3 ? firstFew(keys, 2, words) : listed(keys.map((key) => words(key)));
 
 /** The maximum number of keys that a sentence lists. Beyond that, it gives only the count. */
 const KEYS_LISTED = 4;

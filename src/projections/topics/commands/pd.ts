@@ -9,6 +9,7 @@ import { duration, listed, nodeName } from '../../state/format.ts';
 import { ruleGroupWords } from '../pd/rule-group-words.ts';
 import { labelsWords } from './labels.ts';
 import { type CommandIcon, type WordsTable } from './words-table.ts';
+import { fewKeys } from '../clients/request-words.ts';
 
 export const pdCommands: WordsTable<PdRequestCommand['type']> = {
   pd: {
@@ -219,10 +220,10 @@ const REQUESTS: RequestTable = {
 const wordsOf = (request: PdCommand): RequestWords =>
   (REQUESTS[request.type] as (request: PdCommand) => RequestWords)(request);
 
-function splitWords({ region, keys: [bytes] }: RequestOfType<'split-region'>): string {
-  if (bytes === undefined)
+function splitWords({ region, keys }: RequestOfType<'split-region'>): string {
+  if (keys.length === 0)
     return region === null ? t('split the Region') : t('split Region {region}', { region });
-  const key = printable(bytes);
+  const key = fewKeys(keys, printable);
   return region === null
     ? t('split the Region at {key}', { key })
     : t('split Region {region} at {key}', { region, key });

@@ -9,6 +9,7 @@ import type { AdminRequest, RequestedChange } from '../../../tikv/raftstore/admi
 import { keyOfBound } from '../../../tikv/raftstore/key-space.ts';
 import { listed, nodeName, nodeNames } from '../../state/format.ts';
 import { LINE_ONLY, type WordsTable } from './words-table.ts';
+import { fewKeys } from '../clients/request-words.ts';
 
 export const raftCommands: WordsTable<ReplicaCommand['type']> = {
   campaign: {
@@ -71,7 +72,7 @@ const REQUESTS: ByType<AdminRequest, string, [actor: string, store: string]> = {
   split: ({ keys: bounds, policy }, actor, store) => {
     if (policy !== 'usekey')
       return t('{actor} asked {store} to split its Region in the middle', { actor, store });
-    const keys = listed(bounds.map((bound) => `"${printable(keyOfBound(bound)?.key ?? '')}"`));
+    const keys = fewKeys(bounds, (bound) => `"${printable(keyOfBound(bound)?.key ?? '')}"`);
     return t('{actor} asked {store} to split its Region at {keys}', { actor, store, keys });
   },
   'change-peer': ({ changes }, actor, store) => {

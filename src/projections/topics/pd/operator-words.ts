@@ -17,6 +17,7 @@ import { keyText } from '../cluster/region-map.ts';
 import { duration, listed, nodeName, nodeNames } from '../../state/format.ts';
 import { actorName, type Actor } from '../wording/perspective.ts';
 import { advice } from '../wording/advice.ts';
+import { fewKeys } from '../clients/request-words.ts';
 
 const store = (id: StoreId): string => nodeName(storeNode(id));
 
@@ -74,7 +75,7 @@ const STEPS: ByType<OperatorStep, string, [region: RegionId]> = {
       : t('merge Region {source} into Region {target}', { source, target }),
   SplitRegion: ({ policy, keys }, region) =>
     policy === 'usekey' && keys.length > 0
-      ? t('split Region {region} at {keys}', { region, keys: listed(keys.map(keyText)) })
+      ? t('split Region {region} at {keys}', { region, keys: fewKeys(keys, keyText) })
       : t('split Region {region} in the middle', { region }),
 };
 
