@@ -2,10 +2,10 @@
 
 import { verbIn } from '../lab/console/line-verb.ts';
 import { isTransactionVerb, usesTransaction } from '../lab/console/uses-transaction.ts';
-import { dialectOf, LESSON_FORMATS } from '../lab/dialects/meanings.ts';
+import { dialectOf, LESSON_FORMATS, meaningsOfEdition } from '../lab/dialects/meanings.ts';
 import type { Dialect } from '../projections/state/dialect.ts';
 import type { KeySpace } from '../tikv/raftstore/key-space.ts';
-import { linesWait, type Scene, type SceneStep } from './scene-format.ts';
+import { editionOf, linesWait, type Scene, type SceneStep } from './scene-format.ts';
 
 /** Whether the scene's format has the fields `api` and `manualTime`. */
 export const hasChoices = ({ format }: Pick<Scene, 'format'>): boolean =>
@@ -13,11 +13,13 @@ export const hasChoices = ({ format }: Pick<Scene, 'format'>): boolean =>
 
 export function dialectOfScene(scene: Scene): Dialect {
   const meanings = LESSON_FORMATS[scene.format];
-  if (!hasChoices(scene)) return meanings.dialect;
+  // The limit of Regions is a rule of the engine, so it follows the edition and not the format.
+  const { limitsRegions } = meaningsOfEdition(editionOf(scene)).dialect;
+  if (!hasChoices(scene)) return { ...meanings.dialect, limitsRegions };
   const { kind, isMixed } = keysOf(scene);
   // A student's copy states its `api`, and a challenge must be graded exactly as the student played it.
   const api = scene.api ?? (scene.challenge === null || isMixed ? null : kind);
-  return dialectOf(meanings, { api, isTransactional: kind === 'txn' });
+  return { ...dialectOf(meanings, { api, isTransactional: kind === 'txn' }), limitsRegions };
 }
 
 /**

@@ -52,7 +52,7 @@ const LIMITS: Readonly<Record<string, Limits>> = {
     'Stores at a time, with those that joined': cluster.STORES_AT_ONCE,
     'Highest store number': cluster.STORE_NUMBER_MAX,
     Clients: cluster.CLIENTS_MAX,
-    'Regions. Then no Region splits, but writes go on': REGIONS_MAX,
+    'Regions. At the limit, splits stop but writes continue': REGIONS_MAX,
     'Virtual time': `${TIME_MAX / 86_400_000_000} days`,
     Seed: SEED_MAX,
     'All recorded commands of a cluster, as JSON': characters(RECORDING_SIZE_MAX),

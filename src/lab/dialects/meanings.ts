@@ -30,6 +30,7 @@ export const MEANINGS = {
       convertsSamples: true,
       readsNumbers: false,
       variesValues: false,
+      limitsRegions: false,
     },
     pageSettings: EARLY_PAGE_SETTINGS,
     waits: false,

@@ -9,6 +9,7 @@ import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
 import { regionLimitWords } from '../../projections/topics/wording/region-limit-words.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { REGIONS_MAX } from '../../tikv/pd/region-limit.ts';
+import { splitOffer } from '../../projections/explanations/actions/split-offer.ts';
 import { startInMemory } from '../in-memory/in-memory.ts';
 import type { ClusterLab } from '../lab.ts';
 
@@ -107,3 +108,16 @@ test('a larger cluster of edition 6 replays and goes on, but splits no further',
   expect(await lab.run('split-at-leader r1 z')).toMatchObject({ kind: 'too-many-regions' });
   expect(countOf(lab)).toBe(REGIONS_MAX + 10);
 }, 300_000);
+
+test.each([
+  [7, false],
+  [6, true],
+])(
+  'before any refusal, Split at the limit in edition %i is available: %s',
+  async (edition, ok) => {
+    const lab = await startInMemory({ seed: 7, edition, cluster: { stores: 1 } });
+    await runAll(lab, ['wait 3s', ...linesForRegions(REGIONS_MAX), 'wait 2s']);
+    expect(splitOffer(lab.world, { type: 'split', key: 'z' })).toMatchObject({ ok });
+  },
+  300_000,
+);

@@ -158,14 +158,11 @@ export function noteElection(
 /** Many Regions can meet the limit together, and one item tells of all that do so within this time. */
 const REGION_LIMIT_QUIET: Micros = 60_000_000;
 
-/** Adds a split that PD refused at the limit of Regions to the activity list. Call before updating `world`. */
-export function noteRegionLimit(
-  world: World,
-  at: Micros,
-  { reason }: EventOfType<'raftstore/admin-refused'>,
-): void {
+/** Records that a leader learned of PD's refusal to split at the limit of Regions, and adds that to the activity list. */
+export function noteRegionLimit(world: World, at: Micros, reason: string): void {
   if (at - (world.pd.splitRefusedAt ?? -Infinity) >= REGION_LIMIT_QUIET)
     putSingle(world, at, 'refusal', { type: 'pd-refused', reason });
+  own(world, world, 'pd').splitRefusedAt = at;
 }
 
 /** Adds a split to the activity list when the first store applies it. Call before updating `world`. */

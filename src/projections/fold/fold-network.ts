@@ -21,6 +21,7 @@ import { LOSSES_KEPT, type Flight } from '../state/messages.ts';
 import { own, ownNode, ownReplica, owns, type Writable } from '../state/copy-on-write.ts';
 import { isAlive } from '../topics/cluster/selectors.ts';
 import { linkKey, newLink, type World } from '../state/world.ts';
+import { noteRegionLimit } from './fold-activity.ts';
 import { foldPendingAnswer, foldPendingLoss } from './fold-pending.ts';
 import { foldTxnAnswer, foldTxnRequest } from './fold-transactions.ts';
 import { logAnswer } from './fold-txn-log.ts';
@@ -234,6 +235,9 @@ export function receive(world: World, at: Micros, flight: Flight): void {
   const { message } = flight;
   foldPendingAnswer(world, at, flight);
   if (message.type === 'txn-response') return foldTxnAnswer(world, flight.to, message);
+  const answer = message.type === 'pd-response' ? message.answer : null;
+  if (answer?.type === 'refused' && answer.isAtRegionLimit)
+    noteRegionLimit(world, at, answer.reason);
   if (message.type !== 'raft') return;
   const { msgType, term, from } = message.message;
   const fromLeader = msgType === 'MsgAppend' || msgType === 'MsgHeartbeat';

@@ -145,9 +145,13 @@ export function foldLateRefusal(
   if (isOrdered) foldOrder(world, store, { region, refused: reason });
 }
 
-/** Records that PD refused a Region's split at the limit of Regions, so that the split is no longer pending. */
-export function foldRegionLimit(world: World, at: Micros, region: RegionId): void {
-  own(world, world, 'pd').splitRefusedAt = at;
+/** Ends a pending split that PD refused at the limit of Regions. Its leader reports that as soon as PD's answer arrives. */
+export function foldRefusedSplit(
+  world: World,
+  at: Micros,
+  { region, command }: EventOfType<'raftstore/admin-refused'>,
+): void {
+  if (command !== 'batch-split' || world.pd.splitRefusedAt !== at) return;
   const known = world.regions[region];
   if (known === undefined) return;
   const { splitAsked: _refused, ...rest } = known;

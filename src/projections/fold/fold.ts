@@ -5,7 +5,6 @@ import { AssertionFailed } from '../../base/assert.ts';
 import { isSetup } from '../../sim/mark.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
 import { isPdNode, PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
-import { regionLimitReason } from '../../tikv/pd/region-limit.ts';
 import type { Command } from '../../sim/command.ts';
 import type { EventOfType, JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { isSetupOp } from '../state/samples.ts';
@@ -30,14 +29,13 @@ import {
   noteMerge,
   notePd,
   noteSetup,
-  noteRegionLimit,
   noteSplit,
 } from './fold-activity.ts';
 import { foldMerge, foldMergeOrder, isTakenOver } from './fold-merge.ts';
 import { foldGeography, foldHolds, foldNetwork, foldSend } from './fold-network.ts';
 import {
   foldLateRefusal,
-  foldRegionLimit,
+  foldRefusedSplit,
   foldOrder,
   foldPd,
   foldPdDisk,
@@ -337,9 +335,7 @@ const FOLDS: {
   'raftstore/order-received': (world, _at, node, event) => foldOrder(world, node, event),
   'raftstore/admin-refused': (world, at, node, event) => {
     foldLateRefusal(world, node, event);
-    if (event.reason !== regionLimitReason(event.region)) return;
-    noteRegionLimit(world, at, event);
-    foldRegionLimit(world, at, event.region);
+    foldRefusedSplit(world, at, event);
   },
   'raftstore/leader-forced': (world, _at, node, event) => {
     foldLoss(world, node, event);

@@ -17,6 +17,8 @@ export interface Dialect {
   readonly readsNumbers: boolean;
   /** Whether a button gives each key that it writes a different value. */
   readonly variesValues: boolean;
+  /** Whether buttons can count on the limit of Regions. Records do not name the edition, which decides that. */
+  readonly limitsRegions: boolean;
 }
 
 export const LIBRARY_DIALECT: Dialect = {
@@ -25,4 +27,5 @@ export const LIBRARY_DIALECT: Dialect = {
   convertsSamples: false,
   readsNumbers: true,
   variesValues: true,
+  limitsRegions: true,
 };

@@ -49,7 +49,7 @@ export interface PdState {
   readonly unsynced: readonly UnsyncedChange[];
   /** The last request that PD could not carry out. */
   readonly refused: { at: Micros; reason: string } | null;
-  /** When PD last refused a leader the ids for a split, because of the limit of Regions. */
+  /** When a leader last learned that PD refused it the ids for a split, because of the limit of Regions. */
   readonly splitRefusedAt?: Micros;
   /** PD may issue timestamps below this bound, in milliseconds. */
   readonly boundMs: number;

@@ -82,7 +82,7 @@ export const CLUSTERS: Trials = {
     ...startupTrials('clients', (clients) => ({ cluster: { clients } })),
     join: consoleTrial((n) => times(n - 1, (i) => `join c${i + 2}`)),
   },
-  'Regions. Then no Region splits, but writes go on': {
+  'Regions. At the limit, splits stop but writes continue': {
     split: consoleTrial((n) => [...linesForRegions(n - 1), 'split z']),
     'split-at-leader': consoleTrial((n) => linesForRegions(n)),
   },

@@ -24,7 +24,7 @@ export const ROW_NAMES = ROWS.map(([, what = '']) => what);
 /** The limits whose tests are too slow to run on every change. */
 const COSTLY = new Set([
   'All recorded commands of a cluster, as JSON',
-  'Regions. Then no Region splits, but writes go on',
+  'Regions. At the limit, splits stop but writes continue',
   'Histories of a cluster, including undone ones',
   'Virtual seconds of one run',
   'Lines that the lists in one line give',

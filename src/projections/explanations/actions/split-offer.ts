@@ -122,6 +122,7 @@ export function divideOffer(world: World): ActionOffer {
     if (keys.length === 0) continue;
     const obstacle = pdObstacle(world) ?? regionObstacle(world, region.startKey);
     if (obstacle !== null) return unavailable(obstacle);
+    if (isAtRegionLimit(world)) return unavailable(regionLimitWords(id));
     const node = leaderOf(world, id)?.store;
     if (node === undefined || !canServe(world, node))
       return unavailable(t('Region {region} has no leader.', { region: id }), { isBrief: true });

@@ -4,6 +4,9 @@ import { regionCount } from './selectors.ts';
 import { hasRoomFor } from '../../../tikv/pd/region-limit.ts';
 import type { StableWorld } from '../../state/world.ts';
 
-/** The count alone does not tell, because earlier editions have no limit. A refusal shows that this cluster has one. */
+/** Earlier editions have no limit. A cluster that was upgraded may keep their dialect, and then only a refusal tells. */
+const hasLimit = ({ dialect, pd }: StableWorld): boolean =>
+  dialect.limitsRegions || pd.splitRefusedAt !== undefined;
+
 export const isAtRegionLimit = (world: StableWorld): boolean =>
-  world.pd.splitRefusedAt !== undefined && !hasRoomFor(1, regionCount(world), world.broken);
+  hasLimit(world) && !hasRoomFor(1, regionCount(world), world.broken);

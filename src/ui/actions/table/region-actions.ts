@@ -5,6 +5,8 @@ import { pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import { needsPdWords } from '../../../projections/topics/pd/pd-group-words.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { isAtRegionLimit } from '../../../projections/topics/cluster/region-limit.ts';
+import { regionLimitWords } from '../../../projections/topics/wording/region-limit-words.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
 import { runLine } from '../tools.ts';
@@ -43,7 +45,7 @@ export function regionActions(world: World, region: RegionId): Action[] {
         label: t('Split at a key…'),
         title: t('Split Region {region} at a key…', { region }),
         icon: 'cut',
-        unavailable: ifNoPd,
+        unavailable: ifNoPd ?? (isAtRegionLimit(world) ? regionLimitWords(region) : undefined),
         // Untranslated: it is the start of a console line.
         run: () => openPalette('try split '),
       },
