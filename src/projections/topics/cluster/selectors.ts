@@ -35,11 +35,16 @@ export const regionCount = ({ regions }: StableWorld): number => Object.keys(reg
 /** Checks whether the cluster has several Regions, in which case text has to say which one it means. */
 export const hasManyRegions = (world: World): boolean => regionCount(world) > 1;
 
-/** Checks whether the cluster has too many Regions for a picture to show each one's cards and messages. */
-export const isLarge = (world: StableWorld): boolean => regionCount(world) > 16;
+/** The most Regions for which a picture can show each one's cards and messages. */
+export const DETAILED_REGIONS_MAX: number = 16;
 
-/** Checks whether each Region gets only a few pixels in a picture of the whole cluster. */
-export const isVeryLarge = (world: StableWorld): boolean => regionCount(world) > 64;
+/** The most Regions that each get more than a few pixels in a picture. */
+export const DISTINCT_REGIONS_MAX: number = 64;
+
+export const isLarge = (world: StableWorld): boolean => regionCount(world) > DETAILED_REGIONS_MAX;
+
+export const isVeryLarge = (world: StableWorld): boolean =>
+  regionCount(world) > DISTINCT_REGIONS_MAX;
 
 /** Checks whether a node has power. A paused node counts as alive. */
 export function isAlive(world: StableWorld, node: NodeId): boolean {

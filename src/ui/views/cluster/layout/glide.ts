@@ -4,6 +4,10 @@
 import { equalPlain } from '../../../../base/plain.ts';
 import type { Bytes } from '../../../../base/bytes.ts';
 import { rangeAt } from '../../../../projections/pictures/cluster/ranges.ts';
+import {
+  DETAILED_REGIONS_MAX,
+  DISTINCT_REGIONS_MAX,
+} from '../../../../projections/topics/cluster/selectors.ts';
 import { mix, overlaps, type Box } from '../../../drawing/geometry.ts';
 import { boxIn, idOf, type Boxes, type PicturePlan } from './layout.ts';
 
@@ -13,7 +17,7 @@ export const GLIDE_MS = 600;
  * The most columns that glide, because all are laid out in every frame. Among many columns, a split or merge moves each
  * by only a few pixels, so it stops gliding sooner than a column that opens.
  */
-const GLIDING_COLUMNS_MAX = { split: 16, other: 64 } as const;
+const GLIDING_COLUMNS_MAX = { split: DETAILED_REGIONS_MAX, other: DISTINCT_REGIONS_MAX } as const;
 
 export const haveSameBoxes = (a: Boxes, b: Boxes): boolean =>
   a === b || (a.size === b.size && [...a].every(([id, box]) => equalPlain(box, b.get(id))));
