@@ -56,3 +56,13 @@ test('a long press opens a store’s menu, unless the finger moves', async () =>
   await page.click(/^Pause/, { role: 'menuitem' });
   expect(await page.newCommands()).toEqual(['pause s2']);
 });
+
+test('the palette shows a fault’s cost in its row, and puts no note over the buttons', async () => {
+  const page = await openPage('?seed=1&storage=memory');
+  await page.run('wait 1s', 'kill s2');
+  await page.press('{Control>}k{/Control}');
+  await page.press('kill s3');
+  await page.wait(500);
+  expect(page.text(page.css('.palette [aria-selected=true]'))).toContain('Region 1 would stop');
+  expect(page.texts('.aim-note')).toEqual([]);
+});

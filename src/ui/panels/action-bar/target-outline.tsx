@@ -10,6 +10,7 @@ import { needsLinkEnd } from '../../actions/apply-tool.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { setPreview, usePreview, type PreviewTarget } from '../../state/selection/preview-store.ts';
+import { usePalette } from '../../state/selection/palette-store.ts';
 import { isSameEntity, entityId } from '../../state/selection/entities.ts';
 import { useViewer, type Entity } from '../../state/selection/viewer-store.ts';
 import { useLive } from '../../state/cluster/live.ts';
@@ -79,6 +80,7 @@ function Outline({ frame, aim, entity }: OutlineProps) {
   const cost = useCost(aim);
   const hasTool = useViewer(({ tool }) => tool !== null);
   const asksFirst = usePreview((state) => state.asksFirst);
+  const isPaletteOpen = usePalette(({ opened }) => opened !== null);
   const [box, setBox] = useState<Box | null>(null);
   const { phone } = useScreenKind();
   useLayoutEffect(() => {
@@ -93,8 +95,8 @@ function Outline({ frame, aim, entity }: OutlineProps) {
   return (
     <>
       {style && <div className="aim-mark" data-harmful={cost?.isHarmful} style={style} />}
-      {/* On a phone, the palette's row already shows the cost. */}
-      {cost !== null && (hasTool || !phone) && (
+      {/* The palette's row already shows the cost, and the note would cover buttons for as long as that row is chosen. */}
+      {cost !== null && (hasTool || !(phone || isPaletteOpen)) && (
         <div className="action-note aim-note" role="status">
           <p data-harmful={cost.isHarmful}>{cost.sentence}</p>
           {hasTool && asksFirst && <p className="action-confirm">{t('Tap again to confirm.')}</p>}
