@@ -192,7 +192,7 @@ test('an open tab keeps working when a new service worker activates', async ({ p
 });
 
 test('a tab whose files were removed reports that Loom was updated', async ({ page, site }) => {
-  // Block prefetching, so that the deployment happens before the tab has the lessons' code.
+  // Block the offline copy and the lessons, so that the deployment happens before the tab has the lessons' code.
   site.refused = /^(?:service-worker\.js|assets\/lessons-.*)$/;
   await page.goto(`${folderOf(site)}?scene=elect`, { waitUntil: 'load' });
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/could not be loaded/);

@@ -1,8 +1,8 @@
 // The Playwright `test` fixture for page tests. Each worker reuses one browser tab, because a tab that has already
 // compiled Loom opens it in about half the time. Every test still reloads the page with empty storage. A reused tab draws
 // fewer frames. It also skips the fetch before each import, so it cannot recover from a failed download. Use `freshTest`
-// only to count frames, to use other origins, or to test the network, as failed-parts.spec.ts does. The page prefetches
-// the rest of Loom only in a `freshTest` that allows service workers.
+// only to count frames, to use other origins, or to test the network, as failed-parts.spec.ts does. The page saves its
+// offline copy only in a `freshTest` that allows service workers.
 
 import {
   test as base,
@@ -23,7 +23,7 @@ export { devices, expect, type Frame, type Locator, type Page } from 'playwright
 const PERMANENT = ['addInitScript', 'route', 'exposeBinding', 'exposeFunction'];
 const PERMANENT_IN_CONTEXT = [...PERMANENT, 'newCDPSession', 'grantPermissions', 'setOffline'];
 
-/** Disables prefetching, which costs as much as loading the page and would hide races with lazy imports. */
+/** Keeps the page from saving its offline copy, which would download all of Loom in every test. */
 export const loadOnDemand = (): void => void (window.loomOnDemand = true);
 
 interface Tab {
@@ -94,7 +94,7 @@ export const freshTest = base.extend<{ fewerFrames: boolean }, { tabs: Map<strin
   fewerFrames: [false, { option: true }],
   context: async ({ context, serviceWorkers, fewerFrames }, give) => {
     if (fewerFrames) await context.addInitScript(drawFewerFrames);
-    // Only the offline tests allow service workers. Disable prefetching for all others.
+    // Only the offline tests allow service workers, so the others need no offline copy.
     if (serviceWorkers !== 'allow') await context.addInitScript(loadOnDemand);
     await slowDownImports(context);
     await give(context);

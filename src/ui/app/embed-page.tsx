@@ -1,4 +1,4 @@
-// Starts the page in `?embed` mode. It replaces main.tsx, so it has no storage, offline copy or prefetching.
+// Starts the page in `?embed` mode. It replaces main.tsx, so it has no storage or offline copy.
 
 import { createRoot } from 'react-dom/client';
 import { must } from '../../base/assert.ts';

@@ -1,7 +1,7 @@
 // Reports when the page has finished its pending work, for page tests, sweeps and demos.
 // (architecture.md#the-clock-and-pending-work) It waits for imports, worker calls, `asWork` and `inNextTask`. Work
 // delayed by `postpone` or `throttled` runs immediately, and a `poll` runs until nothing changes. It does not wait for
-// deliberate delays (`wallClock.after`, `every`), CSS transitions, library timers or the prefetch. It needs frames, so
+// deliberate delays (`wallClock.after`, `every`), CSS transitions, library timers or the offline copy. It needs frames, so
 // a hidden page never settles. Under `npm run dev`, plain imports are not counted.
 
 import { unstable_IdlePriority, unstable_scheduleCallback } from 'scheduler';

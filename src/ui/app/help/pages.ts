@@ -38,7 +38,7 @@ function pageOnDemand(name: string, source: string): Page {
   };
 }
 
-/** Returns the manual's page groups. They are built when Help first opens, not when this module is prefetched. */
+/** Returns the manual's page groups. They are built on first use, and again for each language. */
 export const groups = perLanguage((): readonly PageGroup[] => {
   const texts = new Map(
     Object.entries(SOURCES).map(([path, text]) => [path.replace(/.*\//, ''), text]),
