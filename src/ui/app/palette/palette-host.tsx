@@ -71,7 +71,7 @@ function hostPalette(hasCluster: boolean): () => void {
     listenToKeys('palette', (event) => (placement() === null ? refusal : keyAction)(event)),
     usePalette.subscribe(({ opened }, before) => {
       if (opened !== null) show(opened);
-      else if (before.opened !== null) returnFocus(opener);
+      else if (before.opened !== null) void returnFocus(opener);
     }),
     useNavigation.subscribe(({ visit }, before) => {
       const where = placement();
@@ -117,12 +117,13 @@ function keyAction(event: KeyboardEvent): (() => void) | null {
   return key === '/' && !isText && !metaKey && ctrlKey === altKey ? open : null;
 }
 
-/** Returns focus to the opener, unless something else has it. Waits a microtask, since the palette may hide the opener. */
-function returnFocus(opener: Element | null): void {
+/** Returns focus to the opener, unless something else has it. Waits for React, since the palette may hide the opener. */
+async function returnFocus(opener: Element | null): Promise<void> {
   takeEarlyLine();
-  queueMicrotask(() => {
-    const isFocusLost = document.activeElement === document.body;
-    if (isFocusLost && (opener instanceof HTMLElement || opener instanceof SVGElement))
-      opener.focus({ preventScroll: true });
-  });
+  // React hears of the closing after this listener, so it renders in the microtask after the first of these.
+  await Promise.resolve();
+  await Promise.resolve();
+  const isFocusLost = document.activeElement === document.body;
+  if (isFocusLost && (opener instanceof HTMLElement || opener instanceof SVGElement))
+    opener.focus({ preventScroll: true });
 }
