@@ -40,13 +40,14 @@ test('the Region of an open Why answer shows its number, even if no others have 
   expect(headsOf(page)).toMatch(/Region \d+/);
 });
 
-test('Why about a request shows the number of its Region, also beside a column that the user opened', async () => {
+test('Why about a request shows the number of its Region, also while another Region has the focus', async () => {
   const page = await openRegions(64, ...NO_MAJORITY);
   await page.press(']');
-  await page.run(`get ${regionStart(30)} --raw`, 'wait 30s');
+  await page.run(`get ${regionStart(30)}`, 'wait 30s');
   await page.click(/^Client c1/);
   await page.press('y');
   await page.wait(2000);
   const named = /Region \d+/.exec(page.text(page.css('.why-panel')))?.[0];
+  expect(named).not.toBe('Region 1001');
   expect(headsOf(page)).toContain(named);
 });
