@@ -98,8 +98,11 @@ export function firstFew<Item>(
 }
 
 /** Lists up to three keys, or else names two and counts the rest: `a, b and 7 more`. */
-export const fewKeys = (keys: readonly Bytes[], words: (key: Bytes) => string = shown): string =>
-  keys.length > 3 ? firstFew(keys, 2, words) : listed(keys.map((key) => words(key)));
+export function fewKeys(keys: readonly Bytes[], words: (key: Bytes) => string = shown): string {
+  if (keys.length <= 3) return listed(keys.map((key) => words(key)));
+  const first = series(keys.slice(0, 2).map((key) => words(key)));
+  return t('{first} and {count, number} more (context: keys)', { first, count: keys.length - 2 });
+}
 
 /** The maximum number of keys that a sentence lists. Beyond that, it gives only the count. */
 const KEYS_LISTED = 4;
