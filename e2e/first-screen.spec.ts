@@ -223,3 +223,16 @@ test('killing the leader needs only the initial files, which stay within their s
     expect(await stylesWith(false)).toEqual(await stylesWith(true));
   }).toPass({ timeout: 30_000 });
 });
+
+test('the first screen loads no code of the workbench, the lessons or Why', async ({ page }) => {
+  const parts = new Set<string>();
+  page.on('request', (request) => parts.add(/assets\/([a-z]+)-/.exec(request.url())?.[1] ?? ''));
+  const large = () => ['tools', 'lessons', 'second', 'explain'].filter((name) => parts.has(name));
+  await page.goto('/');
+  await waitForPhase(page, 'running');
+  await page.evaluate(() => window.lab.stop());
+  await settled(page);
+  expect(large()).toEqual([]);
+  await page.getByRole('button', { name: 'Course' }).click();
+  await expect.poll(large).toHaveLength(4);
+});

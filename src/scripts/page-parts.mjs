@@ -47,7 +47,7 @@ const PARTS = {
   'soon-reasons': /\/(?:failure-words|history-words|clients\/client-status)\.ts$/,
   judges: /\/deferred-code\.ts$/,
   'soon-scales': /\/d3-(?:scale|color|interpolate)\//,
-  soon: /\/(?:tooltip|scene-picture-view|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras|picture-tools)\.ts$/,
+  soon: /\/(?:tooltip|scene-picture-view|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts|help-dialog|term-popover)\.tsx$|\/(?:event-list|extras|picture-tools|tab-title|close-outdated|bank-pace|open-traffic)\.ts$/,
   console: /\/(?:lab|lazy-code)\.ts$/,
   player: EMBED_ROOTS.embed,
   // This module gets its own chunk, so that the key views can load it without the code of the Merge figure.

@@ -237,9 +237,7 @@ class ConductorService {
       dismiss: (notice) => cluster.dismiss(notice),
       skipRerun: () => cluster.endRerun('disks'),
       loadRest: async () => {
-        await tryOnce(() =>
-          Promise.all([this.#loadRest(), import('../../lab/explain/explain.ts')]),
-        );
+        await tryOnce(() => this.#loadRest());
       },
       ...this.#stateCalls,
       // Skip the queue during a replay, so that a long history does not block access to the other clusters.

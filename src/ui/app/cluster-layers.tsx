@@ -3,7 +3,7 @@
 import { useEffect, type ReactNode } from 'react';
 import { prefetch, lazily } from '../components/lazy-component.ts';
 import { Loading, reportInNotice } from '../components/loading.tsx';
-import { closeLayer, useRoute } from '../navigation/navigate.ts';
+import { closeLayer, onceBeyondFirstScreen, useRoute } from '../navigation/navigate.ts';
 import { tracedIn } from '../navigation/route.ts';
 import { useLive, useLiveModel } from '../state/cluster/live.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
@@ -44,7 +44,7 @@ export function ClusterLayers(): ReactNode {
   const isProgram = useLiveModel(hasProgram);
   const isRunUntilOpen = useRunUntil(({ isAsking }) => isAsking);
   useEffect(() => listenToMenus(live), [live]);
-  useEffect(() => prefetch(TargetMenu, LinkEditor), []);
+  useEffect(() => onceBeyondFirstScreen(() => prefetch(TargetMenu, LinkEditor)), []);
   return (
     <>
       {hasDialog && (

@@ -8,7 +8,7 @@ import { reportFailure } from '../state/selection/viewer-store.ts';
 import type { Live } from '../state/cluster/live.ts';
 import type * as tableModule from '../actions/table/action-table.ts';
 import { isStalled } from '../../browser/protocol/downloads.ts';
-import { routeNow } from '../navigation/navigate.ts';
+import { onceBeyondFirstScreen, routeNow } from '../navigation/navigate.ts';
 import { routeKindOf } from '../navigation/route.ts';
 
 /** Elements in which the arrow keys do something other than move time. */
@@ -51,7 +51,9 @@ function handlerOf(live: Live, shortcut: string): (() => void) | null {
 /** Handles the cluster's keyboard shortcuts until the returned function is called. */
 export function listenToClusterKeys(live: Live): () => void {
   // Ignore a failed prefetch. The first key press retries the load and reports any error.
-  afterFirstScreen(fetchTable).catch(() => undefined);
+  const stopPrefetch = onceBeyondFirstScreen(
+    () => void afterFirstScreen(fetchTable).catch(() => undefined),
+  );
   const stopSpace = listenToKeys('time', (event) =>
     // Space in a dialog must not start the cluster behind it.
     isFreeSpace(event) && !isInside(event, '[role="dialog"]') && routeKindOf(routeNow()) !== 'page'
@@ -67,6 +69,7 @@ export function listenToClusterKeys(live: Live): () => void {
     return isUnhandled ? handlerOf(live, shortcut) : null;
   });
   return () => {
+    stopPrefetch();
     stop();
     stopSpace();
   };

@@ -9,11 +9,12 @@ import { startKeys } from '../navigation/keys.ts';
 import { openingAddress, packagedAssignment } from '../navigation/page-meta.ts';
 import {
   isPackaged,
+  onceBeyondFirstScreen,
   pageSearch,
+  replaceRoute,
   routeNow,
   startNavigation,
   useNavigation,
-  replaceRoute,
 } from '../navigation/navigate.ts';
 import { followRoute } from './follow-route.ts';
 import { drawClusters } from '../actions/lesson/scene-threads.ts';
@@ -110,6 +111,11 @@ async function draw(live: Live, render: () => void): Promise<void> {
   }
 }
 
+function followLessons(): void {
+  void import('../screens/lesson/follow-runs.ts').then(({ followRuns }) => followRuns());
+  void import('../actions/lesson/scene-address.ts').then(({ keepAddress }) => keepAddress());
+}
+
 async function start(root: Root, earlySession: EarlySession): Promise<void> {
   // Show a stalled download on a full page, because no notice can offer “Try again” before the first render.
   const stopWatching = useUpdates.subscribe(({ isStalled }) => {
@@ -162,8 +168,7 @@ async function start(root: Root, earlySession: EarlySession): Promise<void> {
     void import('../actions/open-traffic.ts').then(({ followTraffic }) => followTraffic(live));
     void import('../panels/notices/close-outdated.ts').then((code) => code.closeOutdated(live));
     void import('./tab-title.ts').then(({ followTitle }) => followTitle());
-    void import('../screens/lesson/follow-runs.ts').then(({ followRuns }) => followRuns());
-    void import('../actions/lesson/scene-address.ts').then(({ keepAddress }) => keepAddress());
+    onceBeyondFirstScreen(followLessons);
   } catch (error) {
     removeEarlyScreen();
     root.render(

@@ -183,6 +183,21 @@ export function onVisit(listener: (navigation: Navigation) => void): void {
   check();
 }
 
+/**
+ * Calls `load` once any screen but the first is shown, so that a visitor who stays there runs no code of the workbench or
+ * the lessons. Returns a function that cancels the call.
+ */
+export function onceBeyondFirstScreen(load: () => void): () => void {
+  const check = ({ route }: Navigation): void => {
+    if (route.screen === 'first') return;
+    stop();
+    load();
+  };
+  const stop = useNavigation.subscribe(check);
+  check(useNavigation.getState());
+  return stop;
+}
+
 export const isPackaged = (): boolean => packaged !== null;
 
 export const isCurrent = (visit: string): boolean => useNavigation.getState().visit === visit;

@@ -253,9 +253,7 @@ function PlainBar() {
   const hasHistories = useSessionState().histories.length > 1;
   return (
     <LearnBar share isCrowded={hasHistories}>
-      <Loading failed={renderNothing}>
-        <HistoriesMenu short={phone} />
-      </Loading>
+      <Loading failed={renderNothing}>{hasHistories && <HistoriesMenu short={phone} />}</Loading>
       <Button look="plain" icon="book" onClick={openList}>
         {t('Course')}
       </Button>
