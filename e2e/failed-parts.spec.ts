@@ -64,7 +64,7 @@ test('a failure in each kind of part stays contained, and Try again restores the
 }) => {
   const blocked = await blockFiles(page, [
     WORKER_CONSOLE,
-    'help-dialog',
+    'manual-',
     'messages-options',
     'road-',
     'cluster-dialogs',
@@ -94,7 +94,7 @@ test('a failure in each kind of part stays contained, and Try again restores the
     await page.keyboard.press('Escape');
     await expect(button(page, 'Help')).toBeFocused();
     await button(page, 'Help').click();
-    await mend('help-dialog', dialog);
+    await mend('manual-', dialog);
     await button(page, 'Close help').click();
   });
   await test.step('the dialog that saves the cluster', async () => {
