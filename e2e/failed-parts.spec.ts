@@ -85,22 +85,20 @@ test('a failure in each kind of part stays contained, and Try again restores the
     await mend(WORKER_CONSOLE, noticeBar(page));
     expect(await writing).toMatchObject({ status: 'ok' });
   });
-  await test.step('a dialog', async () => {
-    const dialog = page.getByRole('dialog');
+  await test.step('a part of a dialog', async () => {
     await button(page, 'Help').click();
-    await button(dialog, 'Try again').click();
-    await expect(button(dialog, 'Try again')).toBeFocused();
-    expect(await axeFindings(page)).toEqual([]);
-    await page.keyboard.press('Escape');
-    await expect(button(page, 'Help')).toBeFocused();
-    await button(page, 'Help').click();
-    await mend('manual-', dialog);
+    await mend('manual-', page.getByRole('dialog'));
     await button(page, 'Close help').click();
   });
   await test.step('the dialog that saves the cluster', async () => {
+    const dialog = page.getByRole('dialog');
     await fromShareMenu(page, /^Export/);
+    await button(dialog, 'Try again').click();
+    await expect(button(dialog, 'Try again')).toBeFocused();
+    expect(await axeFindings(page)).toEqual([]);
     expect(await savedCluster(page)).toContain('precious');
-    await button(page.getByRole('dialog'), 'Close').click();
+    await page.keyboard.press('Escape');
+    await expect(button(page, 'Share')).toBeFocused();
   });
   await test.step('a file that a view imports', async () => {
     await showView(page, 'Messages');
