@@ -6,7 +6,7 @@ import type { Browser, CDPSession, Page } from 'playwright';
 import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
 import { inTurns } from './bench-first-screen.ts';
 import { processorSeconds } from './bench-laptop.ts';
-import type { Measurement } from './measurements.ts';
+import { mediansOfColdRounds, type Measurement } from './measurements.ts';
 import type { SlowSite } from './slow-site.ts';
 
 const MINUTES = [2, 10, 20, 30, 45, 60];
@@ -15,7 +15,8 @@ const MEMORY_LOAD = process.env['LOOM_MEMORY_LOAD'] ?? 'requests transfers 5/s';
 
 type WithLab = typeof globalThis & { lab: BrowserLab };
 
-export const measureMemory = (rounds: number): Promise<Measurement[]> => inTurns(rounds, memoryOf);
+export const measureMemory = (rounds: number): Promise<Measurement[]> =>
+  inTurns(rounds, memoryOf, mediansOfColdRounds);
 export const measureLoad = (rounds: number): Promise<Measurement[]> => inTurns(rounds, speedOf);
 
 async function loadedPage(browser: Browser, site: SlowSite, load: string): Promise<Page> {
