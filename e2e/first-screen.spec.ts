@@ -236,3 +236,13 @@ test('the first screen loads no code of the workbench, the lessons or Why', asyn
   await page.getByRole('button', { name: 'Course' }).click();
   await expect.poll(large).toHaveLength(4);
 });
+
+test('the page is not blank while the workbench loads', async ({ page }) => {
+  const release = await blockRequests(page, /\/tools-[^/]*\.js$/);
+  await page.goto('/');
+  await waitForPhase(page, 'running');
+  await page.getByRole('button', { name: 'Workbench' }).click();
+  await expect(page.getByText('Loading…')).toBeVisible();
+  release();
+  await expect(page.locator('.bench')).toBeVisible();
+});

@@ -1,5 +1,5 @@
-// Spaces and limits the saved copies of a cluster by their size. Taking one costs time in proportion to its size, so at a fixed
-// spacing a large cluster would spend more time copying itself than running.
+// Spaces and limits the saved copies of a cluster by their size. Taking one costs time in proportion to its size, so at
+// a fixed spacing a large cluster would spend more time copying itself than running.
 
 /** At this many bytes for each record in between, taking copies is about a fifth of the work. */
 const BYTES_PER_RECORD = 80;

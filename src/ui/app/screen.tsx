@@ -77,6 +77,7 @@ function useLayoutAttribute(): void {
 
 export function Screen() {
   const live = useLive();
+  const isBench = useRoute(isOnBench);
   useEffect(() => listenToClusterKeys(live), [live]);
   useEffect(() => prefetch(HelpDialog), []);
   useLayoutAttribute();
@@ -85,7 +86,7 @@ export function Screen() {
       <Loading failed={renderNothing}>
         <StageTerms />
       </Loading>
-      <ScreenBoundary>
+      <ScreenBoundary whileLoading={isBench ? <LoadingWords /> : undefined}>
         <Frame />
       </ScreenBoundary>
       <PaletteHost hasCluster />
@@ -99,6 +100,8 @@ function ScreenBoundary(props: { children: ReactNode; whileLoading?: ReactNode }
   const route = useRoute((now) => now);
   return <Loading failed={screenFailed} shows={route} {...props} />;
 }
+
+const LoadingWords = (): ReactNode => <p className="page">{t('Loading…')}</p>;
 
 function Help() {
   const isOpen = useRoute(({ help }) => help !== undefined);
@@ -165,7 +168,7 @@ function pageOf(route: Route): ReactNode {
 function Page() {
   const { route, visit } = useNavigation();
   return (
-    <ScreenBoundary key={visit} whileLoading={<p className="page">{t('Loading…')}</p>}>
+    <ScreenBoundary key={visit} whileLoading={<LoadingWords />}>
       {pageOf(route)}
       <KeepScroll visit={visit} />
     </ScreenBoundary>
