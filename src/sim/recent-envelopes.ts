@@ -3,6 +3,7 @@
 
 import { equalPlain } from '../base/plain.ts';
 import type { PeerId } from '../tikv/ids.ts';
+import { sameEpoch } from '../tikv/raftstore/region.ts';
 import type { EventOfType } from './record.ts';
 
 export type Envelope = Extract<EventOfType<'network/sent'>['message'], { readonly type: 'raft' }>;
@@ -37,5 +38,4 @@ const hasSameAddress = (a: Envelope, b: Envelope): boolean =>
   a.fromPeer.role === b.fromPeer.role &&
   a.toPeer.storeId === b.toPeer.storeId &&
   a.toPeer.role === b.toPeer.role &&
-  a.regionEpoch.confVer === b.regionEpoch.confVer &&
-  a.regionEpoch.version === b.regionEpoch.version;
+  sameEpoch(a.regionEpoch, b.regionEpoch);
