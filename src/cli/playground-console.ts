@@ -6,6 +6,8 @@ import { isTrue } from '../base/expression-interpreter.ts';
 import { WITHIN } from '../lab/conditions/goal.ts';
 import { readLine } from '../lab/console/console.ts';
 import { InOrder } from '../lab/script-runs/in-order.ts';
+import { storyLineOf } from '../lab/script-runs/story-line.ts';
+import { storyLineFailure } from '../lab/script-runs/story-rules.ts';
 import type { ConsoleNames } from '../lab/syntax/console-names.ts';
 import type { LineAction } from '../lab/verbs/verb.ts';
 import { notSettledWords } from '../projections/explanations/narrator/unsettled.ts';
@@ -51,6 +53,9 @@ export class PlaygroundConsole {
     else if (verb !== undefined) this.#actions.quit();
     if (verb !== undefined) return null;
     const { lab } = this.#playground;
+    const story = storyLineOf(line);
+    if (story?.word === 'say' || story?.word === 'title') say(story.rest);
+    if (story !== null) return storyLineFailure(story, (text) => lab.evaluate(text));
     const read = readLine(line, lab.names(), lab.edition);
     if (!read.ok) return read.reason;
     const { action } = read;

@@ -37,6 +37,7 @@ import { RunReaders } from './run-readers.ts';
 import { runSummaryOf } from './run-summary.ts';
 import { historiesInMemory } from '../lab/in-memory/memory-histories.ts';
 import { TerminalProgress } from './progress.ts';
+import { inLine } from '../lab/script-runs/in-line.ts';
 import { readScript, setSetting, type Script } from '../lab/script-runs/script.ts';
 import { syntaxRemedies } from '../lab/script-runs/script-advice.ts';
 import { blockedWords } from '../lab/script-runs/unanswered.ts';
@@ -56,6 +57,7 @@ export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE
   FILE          a recording (JSON, as the page saves it) or a script: console lines, after
                 stores N, clients N, pds N, seed N, set NAME VALUE, edition N, api KIND and
                 manual-time. Each line waits for its effect, unless it ends in &.
+                say TEXT prints a sentence, and expect CONDITION fails the run if it is false.
                 With - the file comes from standard input.
   LINK          a link to a moment, as Share copies it, in quotes
   --api KIND    makes every plain line mean raw keys, or transactional ones
@@ -204,6 +206,8 @@ async function runScript(script: Script, plan: Plan, readers: RunReaders): Promi
   const { edition } = lab;
   lab.attach(await Conductor.start({ edition, seed, cluster, hosts: memoryHosts(), onRecords }));
   warn(script.warnings);
+  for (const { number, story } of script.lines)
+    if (story?.word === 'expect') warn(typosIn(story.rest).map((typo) => inLine(number, typo)));
   const run = new ScriptRun(lab, script);
   for await (const each of run.lines(({ number }) => (line = number))) {
     const { number, text, at, answer, warnings } = each;
@@ -295,18 +299,18 @@ function linkOf(name: string): LinkedMoment | null {
   return read.moment;
 }
 
-/** Warns about misspelled fields. They evaluate to null, which can make an expectation pass in every run. */
-function warnOfTypos(expectation: string): void {
+/** Finds misspelled fields. They evaluate to null, which can make an expectation pass in every run. */
+function typosIn(expectation: string): string[] {
   const typos = new Typos();
   typos.condition(expectation, [], new Map());
-  warn(typos.found.map(({ message }) => `--expect: ${message}`));
+  return typos.found.map(({ message }) => message);
 }
 
 /** Evaluates an `--expect` expression. `details` lists the values of its parts, to explain a false result. */
 export function evaluateExpectation(lab: ClusterLab, text: string) {
   const found = lab.evaluate(text);
   if (!found.ok) throw usageError(`--expect ${text}: ${found.reason}`);
-  warnOfTypos(text);
+  warn(typosIn(text).map((typo) => `--expect: ${typo}`));
   const details = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
   return { holds: isTrue(found.value), details };
 }

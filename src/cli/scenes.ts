@@ -137,7 +137,10 @@ function printStep(scene: Scene, step: SceneStepResult): void {
   if (!step.ok) return;
   const at = clock(step.at * 1000).padStart(9);
   for (const line of step.lines) say(`${' '.repeat(11)}> ${line}`);
-  say(`${at}  ${step.id}: ${stepWords(scene, step).say}`);
+  const words = stepWords(scene, step);
+  // Where Loom's headline stands in for the author's text, its first sentence is the title.
+  const isTold = scene.script.some(({ id, say: text }) => id === step.id && text !== null);
+  say(`${at}  ${step.id}: ${isTold ? words.say : [words.title ?? [], words.say].flat().join(' ')}`);
 }
 
 /** Plays every scene and compares it with its golden values; `--golden` updates them. */

@@ -4,7 +4,7 @@ import { must } from '../base/assert.ts';
 import { compareBytes } from '../base/bytes.ts';
 import { reworded } from '../experiments/experiment-file.ts';
 import { paragraph } from '../language/translate.ts';
-import { sceneTextRenderer, stepWords } from '../scenes/scene-words.ts';
+import { authoredTexts, sceneTextRenderer, stepWords } from '../scenes/scene-words.ts';
 import type { Task } from './assignment.ts';
 import type { GradeRow } from './gradebook.ts';
 import {
@@ -67,8 +67,9 @@ export function questionWords({ task, played, answers }: ReviewedQuestion): Ques
   const index = scene.script.findIndex(({ id }) => id === played.id);
   const step = must(scene.script[index], 'the step that asks');
   const before = scene.script[index - 1];
-  const wording = before && stepWords(scene, { texts: before, bound: played.bound });
+  const wording = before && stepWords(scene, { texts: authoredTexts(before), bound: played.bound });
   const render = sceneTextRenderer(scene, played.boundAfter);
+  const { title, say } = authoredTexts(step);
   const lines = tally.lines.map((line, i) => {
     const note = step.ask?.options[i]?.note;
     return note ? { ...line, note: sceneTextRenderer(scene, played.bound)(note) } : line;
@@ -77,7 +78,7 @@ export function questionWords({ task, played, answers }: ReviewedQuestion): Ques
     ...tally,
     lines,
     context: wording ? paragraph([wording.title, wording.say]) : '',
-    explanation: paragraph([step.title && render(step.title), render(step.say)]),
+    explanation: paragraph([title && render(title), render(say)]),
     principle: step.ask?.rule ? render(step.ask.rule) : null,
   };
 }

@@ -1,6 +1,7 @@
 // Defines `ClusterLab`, the single API through which the page, the CLI and tests control a simulated cluster. It extends
 // core/lab-core.ts with console commands and shareable links.
 
+import type { Wording } from '../projections/explanations/narrator/narration.ts';
 import type { Cut } from '../sim/replay.ts';
 import { LabCore, type LabOptions } from './core/lab-core.ts';
 import * as labParts from './core/deferred-parts.ts';
@@ -32,6 +33,11 @@ export class ClusterLab extends LabCore {
   async awaitLine(wait: LineWait): Promise<LineWaitAnswer> {
     const polled = (await import('./script-runs/line-wait.ts')).beginLineWait(this, wait);
     return this.waits.finish(() => beginSettle(this, polled, polled.answer));
+  }
+
+  /** Returns what Loom says about the cluster now, for a lesson's step that has no text of its own. */
+  async headline(): Promise<Wording> {
+    return (await import('./explain/headline.ts')).headlineOf(this);
   }
 
   /** Returns a URL fragment that opens the current moment. */

@@ -12,7 +12,7 @@ import { CHINESE } from '../testing/fixtures/chinese.ts';
 /** Everything that a learner reads before acting or asking for a hint, in both languages. */
 function briefingOf(scene: Scene): string[] {
   const { task, goals } = must(scene.challenge, 'a challenge');
-  const steps = scene.script.flatMap(({ title, say }) => [title ?? '', say]);
+  const steps = scene.script.flatMap(({ title, say }) => [title ?? '', say!]);
   const english = [scene.title, ...steps, task, ...goals.map(({ text }) => text)].map(mainText);
   return [...english, ...english.map((text) => CHINESE.texts[`scene:${scene.id}`]?.[text] ?? '')];
 }

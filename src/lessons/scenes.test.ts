@@ -72,10 +72,10 @@ test.each(SCENES.map((source) => [source.id, source] as const))(
     expect(source.script.length).toBeGreaterThanOrEqual(4);
     expect(source.script.length).toBeLessThanOrEqual(8);
     for (const { id, say } of sceneOf(source).script) {
-      expect(mainText(say).split(/\s+/).length, id).toBeLessThanOrEqual(40);
+      expect(mainText(say!).split(/\s+/).length, id).toBeLessThanOrEqual(40);
       // Numbers must come from variables, because a hard-coded term or index could be wrong after an engine change.
-      expect(mainText(say), id).not.toMatch(/(term|entry|index|timestamp) \d/);
-      expect(mainText(say), id).not.toMatch(/[!]|please|oops|successfully/i);
+      expect(mainText(say!), id).not.toMatch(/(term|entry|index|timestamp) \d/);
+      expect(mainText(say!), id).not.toMatch(/[!]|please|oops|successfully/i);
     }
   },
 );

@@ -172,8 +172,8 @@ describe('a scene', () => {
   test('stores the placeholder for a withheld answer in English, and shows it translated', async () => {
     const hidden = await inScrambled(() => forStudents(scene, 'hidden'));
     const say = must(hidden.script[1], 'a step').say;
-    expect(sceneText(hidden, say)).toBe(say);
-    expect(await inScrambled(() => sceneText(hidden, say))).not.toMatch(/[a-z]/);
+    expect(sceneText(hidden, say!)).toBe(say);
+    expect(await inScrambled(() => sceneText(hidden, say!))).not.toMatch(/[a-z]/);
   });
 
   test.each([

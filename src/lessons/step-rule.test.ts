@@ -18,7 +18,7 @@ test('every step has a headline, a highlight, and text that refers to the highli
         ...(step.ask?.options.flatMap(({ world }) => world?.script ?? []) ?? []),
       ])
       .flatMap(({ id: step, title, highlight = [], say }) => {
-        const isReferenced = textSpansOf(inLanguage(say)).some(({ ref }) =>
+        const isReferenced = textSpansOf(inLanguage(say!)).some(({ ref }) =>
           highlight.includes(ref ?? ''),
         );
         return [

@@ -4,7 +4,7 @@
 
 import { must } from '../base/assert.ts';
 import { unansweredReason } from '../lab/script-runs/unanswered.ts';
-import { problemWords, type FieldPath } from '../lab/syntax/field-path.ts';
+import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { paragraph, t } from '../language/translate.ts';
 import type { World } from '../projections/state/world.ts';
 import { clientStatus } from '../projections/topics/clients/client-status.ts';
@@ -16,7 +16,8 @@ import type { Referee } from './referee.ts';
 import type { Scene } from './scene-format.ts';
 import { typosOf } from './scene-typos.ts';
 import { warningsOf, type SceneFinding } from './scene-warnings.ts';
-import { type SceneRun, failureWords, type StepFailed } from './scene-run.ts';
+import { type SceneRun, failureWords, pathOf, withLine, type StepFailed } from './scene-run.ts';
+import { placedProblem } from './story/source-lines.ts';
 import { checkTries } from './check-tries.ts';
 import { checkSchedules } from './check-schedules.ts';
 import { sceneText } from './scene-words.ts';
@@ -30,7 +31,7 @@ const SETTLE_STEP = 100_000;
 export async function checkScene(scene: Scene, played?: PlayedScene): Promise<SceneFinding[]> {
   const typos = [...typosOf(scene), ...translationProblems(scene)].map((typo) => ({
     ok: false,
-    says: problemWords(typo, scene),
+    says: placedProblem(scene, typo),
   }));
   return [...typos, ...(await checkPlay(scene, played ?? (await playScene(scene))))];
 }
@@ -61,14 +62,10 @@ export async function checkPlay(
 }
 
 export function failureFinding(
-  { script }: Scene,
+  scene: Scene,
   failed: StepFailed,
 ): Required<Omit<SceneFinding, 'isAdvice'>> {
-  const field = (failed.place.match(/[\w$]+/g) ?? []).map((part) =>
-    /^\d+$/.test(part) ? Number(part) : part,
-  );
-  const step = failed.id === null ? [] : ['script', script.findIndex(({ id }) => id === failed.id)];
-  return { ok: false, says: failureWords(failed), path: [...step, ...field] };
+  return { ok: false, says: failureWords(failed), path: pathOf(scene, failed) };
 }
 
 /** Advises the author of requests that are still blocked when the scene ends. A held commit was asked for. */
@@ -79,10 +76,10 @@ function unanswered({ scene, leftOpen }: SceneRun, world: World): SceneFinding[]
     const reason = paragraph([
       t('The lesson ends before this line gets its answer.'),
       unansweredReason(world, operation),
-      t('If that is what you want, give its step an `until`.'),
+      t('If that is what you want, end the line with &.'),
     ]);
     const failed = { ...line, ok: false, at: 0, reason, values: [] } as const;
-    return [{ ...failureFinding(scene, failed), ok: true, isAdvice: true }];
+    return [{ ...failureFinding(scene, withLine(scene, failed)), ok: true, isAdvice: true }];
   });
 }
 
@@ -98,7 +95,8 @@ export async function failuresOf(
   let { script } = scene;
   let steps = played ?? (await playScene(scene)).steps;
   for (let last = steps.at(-1); last?.ok === false; last = steps.at(-1)) {
-    const { id, place, text } = last;
+    const { id, place } = last;
+    const text = script.find((step) => step.id === id)?.expect[Number(/\d+/.exec(place)?.[0])];
     const failure = failureFinding(scene, last);
     // Skip conditions with a misspelled field, so that the typo is not reported twice.
     const isTypo = typosOf(scene).some((typo) => typo.path.join() === failure.path.join());

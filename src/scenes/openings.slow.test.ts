@@ -48,7 +48,7 @@ describe.each(PAIRED)('%s', (chapter) => {
     for (const { script } of [opening, closing]) {
       expect(script.length).toBeLessThanOrEqual(4);
       expect(script.slice(1).filter(({ action }) => action === undefined)).toEqual([]);
-      const texts = script.flatMap(({ title, say }) => [mainText(title ?? ''), mainText(say)]);
+      const texts = script.flatMap(({ title, say }) => [mainText(title ?? ''), mainText(say!)]);
       expect(texts.join(' ').split(' ').length).toBeLessThanOrEqual(60);
     }
   });

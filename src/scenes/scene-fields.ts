@@ -82,11 +82,14 @@ const cluster: FieldDescriptions<SceneSource['cluster']> = {
 
 const step: FieldDescriptions<StepSource> = {
   id: () => t('a name for this step'),
+  chapter: () => t('the title of a chapter that begins here. A film shows it as a title card'),
   ask: () => t('a question, asked before the step is played'),
   action: () => t('the step waits until the student does this'),
   setup: () => t('console lines that prepare this step unseen. They may wait'),
   do: () =>
-    t('console lines, such as `put ann 43`. Without `until`, each takes effect before the next'),
+    t(
+      'console lines, such as `put ann 43`. Without `until`, each takes effect before the next. As in a script, `wait`, `expect`, `point`, `hide` and `show` may stand between them',
+    ),
   until: () => t('time runs until this condition holds, or for a duration such as `500ms`'),
   within: () => t('the scene fails if `until` or a line takes longer. `30s` if you leave it out'),
   bind: () => t("values to remember, such as `'{ $term: \"region(''r1'').term\" }'`"),
@@ -98,10 +101,12 @@ const step: FieldDescriptions<StepSource> = {
   title: () => t('a short sentence above `say`. After a question: its answer'),
   say: () =>
     t(
-      "one or two short sentences. `'{{$term}}'` is replaced by what you bound, and `[the entry](entry:7)` marks these words like that thing",
+      "one or two short sentences. `'{{$term}}'` is replaced by what you bound, and `[the entry](entry:7)` marks these words like that thing. Leave it out for Loom’s own headline",
     ),
+  verbatim: () => t('`true`: `title` and `say` are shown as written, braces and brackets included'),
   picture: () => t('a picture for this step, in place of the lesson’s'),
   show: () => t('the figure’s parts for this step, in place of the lesson’s'),
+  keys: () => t('the keys that the picture `bank` shows, in place of the cluster’s accounts'),
   try: () => t('something to hold in the figure, once the step is played'),
   schedule: () => t('a schedule of transactions, which takes the place of the picture'),
 };

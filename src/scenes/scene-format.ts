@@ -75,6 +75,9 @@ export const UNEXPLAINED_SAY = 'The picture shows what the cluster did.';
 /** The longest that a single wait in a scene may take: one hour of virtual time. */
 export const LONGEST_WAIT: Micros = 3_600_000_000;
 
+/** The most keys that the bank's picture shows as accounts. */
+export const ACCOUNTS_SHOWN = 4;
+
 /** A setup instruction that runs before the first step. It controls timers or messages to make a scene predictable. */
 export type Steer =
   /** Sets each store's election timeout, as in `{ s1: '1200ms' }`. It applies until the store's timer is set again. */
@@ -129,10 +132,13 @@ export interface SceneSource {
 /** A step runs `ask`, `action`, `setup`, `do`, `until`, `bind` and `expect` in that order, then shows `highlight` and `say`. */
 export interface StepSource {
   readonly id: string;
+  /** The title of a chapter that begins with this step. */
+  readonly chapter?: LocalizedText;
   readonly ask?: AskSource;
   readonly action?: StepAction;
   /** Hidden console lines that prepare the step. They may wait. */
   readonly setup?: readonly string[];
+  /** Console lines. In `loom/2`, they may wait, and a script's `expect`, `point`, `hide` and `show` may stand between them. */
   readonly do?: readonly string[];
   readonly until?: string;
   readonly within?: string;
@@ -141,11 +147,18 @@ export interface StepSource {
   readonly highlight?: readonly string[];
   /** The step's heading: one short sentence, shown above the text in `say`. */
   readonly title?: LocalizedText;
-  /** The step's text. A link such as `[the entry](entry:7)` is styled to match that item in the picture. */
-  readonly say: LocalizedText;
+  /**
+   * The step's text. A link such as `[the entry](entry:7)` is styled to match that item in the picture. In `loom/2`, a
+   * step without one shows Loom's own headline.
+   */
+  readonly say?: LocalizedText;
+  /** Whether `title` and `say` are shown as written, without placeholders or links. */
+  readonly verbatim?: boolean;
   /** `picture` and `show` override the scene's values for this step. */
   readonly picture?: Picture;
   readonly show?: readonly string[];
+  /** The keys that the picture `bank` shows in this step, in place of the cluster's accounts. */
+  readonly keys?: readonly string[];
   readonly try?: TrySource;
   /** A transaction schedule to show as the step's picture. It does not run on the scene's cluster. */
   readonly schedule?: StepSchedule;
@@ -338,8 +351,8 @@ export interface Scene extends Complete<
 
 export interface SceneStep extends Complete<
   Omit<StepSource, 'ask' | 'try'>,
-  'until' | 'title',
-  'action' | 'picture' | 'show' | 'setup' | 'schedule'
+  'until' | 'title' | 'say',
+  'action' | 'picture' | 'show' | 'keys' | 'setup' | 'schedule' | 'chapter' | 'verbatim'
 > {
   readonly ask: SceneQuestion | null;
   readonly try?: StepTry;
@@ -400,6 +413,10 @@ export const editionOf = ({ format, edition }: Scene): number =>
 /** Whether each of the scene's lines takes effect before the next, except in a step with `until`. */
 export const linesWait = ({ format, manualTime }: Scene): boolean =>
   LESSON_FORMATS[format].waits && manualTime !== true;
+
+/** Whether the scene's steps may be written as a script's are: with waits and story lines, and without `say`. */
+export const tellsStories = ({ format }: Pick<Scene, 'format'>): boolean =>
+  format !== FIRST_SCENE_FORMAT;
 
 /** Returns the number of commands that the scene itself issues. In a challenge, all later commands are the student's. */
 export const commandsOfScript = ({ steer, script }: Scene): number =>

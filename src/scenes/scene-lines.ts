@@ -1,9 +1,9 @@
 // Runs a scene's console lines. Unless the scene's time is manual, each line takes effect before the next, as in a script.
 
 import { WITHIN } from '../lab/conditions/goal.ts';
-import type { LineWait } from '../lab/script-runs/line-wait.ts';
+import type { LineWait, Pause } from '../lab/script-runs/line-wait.ts';
 import type { RunAnswer } from '../lab/verbs/answers.ts';
-import { lineRefused } from '../lab/verbs/refusals.ts';
+import { lineRefused, type Refused } from '../lab/verbs/refusals.ts';
 import { paragraph, t } from '../language/translate.ts';
 import { duration } from '../projections/state/format.ts';
 import type { Micros } from '../tikv/ids.ts';
@@ -15,6 +15,8 @@ export interface SceneLineOptions {
   /** Whether the next line follows at once, because the step's `until` says when it ends. */
   readonly isRacing?: boolean;
   readonly within?: Micros;
+  /** Whether a viewer sees the time pass if the line is a wait. */
+  readonly isWatched?: boolean;
   /** Called with the operations that the line waited for, and that are still open. */
   readonly onOpen?: (ops: readonly number[]) => void;
 }
@@ -45,18 +47,19 @@ export class SceneLines {
   /** A line that does not take effect in time is refused as `timed-out`, although its command has been issued. */
   async run(line: string, options: SceneLineOptions = {}): Promise<RunAnswer> {
     const lab = this.#lab;
-    const { setup, isRacing = false, within = WITHIN, onOpen } = options;
+    const { setup, isRacing = false, isWatched = false, within = WITHIN, onOpen } = options;
     const give = async (): Promise<RunAnswer> =>
       setup === undefined ? lab.run(line) : lab.runSetup(line, setup === 'opening');
-    if (!this.#waits) return give();
+    if (!this.#waits && !isWatched) return give();
     const limits: Omit<LineWait, 'for'> = {
-      within: isRacing ? 0 : within,
+      within: isRacing || !this.#waits ? 0 : within,
       background: this.#background,
     };
     const before = await lab.awaitLine({ for: 'client', line, ...limits });
+    const { start, pause } = before;
+    if (isWatched && pause !== undefined) return this.#watch(pause);
     const answer = await give();
-    const { start } = before;
-    if (!answer.ok || start === null) return answer;
+    if (!answer.ok || start === null || !this.#waits) return answer;
     const { end, why, open } = await lab.awaitLine({
       for: 'effect',
       start,
@@ -77,5 +80,30 @@ export class SceneLines {
       t('To go on at once, end the line with &.'),
     ]);
     return lineRefused({ kind: end, reason }, await lab.now());
+  }
+
+  /** Plays a wait at the viewer's speed. Run as a console line, it would be over at once. */
+  async #watch(pause: Pause): Promise<RunAnswer> {
+    const refused = await this.#pass(pause);
+    const at = await this.#lab.now();
+    return refused === null ? { ok: true, kind: 'time', at } : lineRefused(refused, at);
+  }
+
+  async #pass(pause: Pause): Promise<Pick<Refused, 'kind' | 'reason'> | null> {
+    const lab = this.#lab;
+    if (pause.type === 'wait') {
+      await lab.pass(pause.for);
+      return null;
+    }
+    const within = pause.within ?? WITHIN;
+    if (pause.type === 'until') {
+      const answer = await lab.until(pause.expression, { within: within / 1000 });
+      return answer.met ? null : { kind: answer.kind, reason: answer.why };
+    }
+    const { end, why } = await lab.awaitLine({ for: 'settle', within, background: [] });
+    if (end === 'done') return null;
+    const timeout = t('This did not happen within {time}.', { time: duration(within) });
+    const reason = end === 'canceled' ? t('You stopped waiting.') : paragraph([timeout, why]);
+    return { kind: end, reason };
   }
 }

@@ -97,6 +97,7 @@ function formatProblem(format: unknown): string {
 
 export const STEPS_MAX = 60;
 export const LONGEST_SAY = 400;
+export const LONGEST_TITLE = 80;
 export const LONGEST_QUESTION = 160;
 
 const node = v.pipe(
@@ -206,13 +207,16 @@ const schedule = v.strictObject({
 
 const stepFields = {
   id: slug,
+  chapter: v.exactOptional(words(LONGEST_TITLE)),
   setup,
   ...ACTING_FIELDS,
   highlight: lines,
-  title: v.nullish(words(80), null),
-  say: words(LONGEST_SAY),
+  title: v.nullish(words(LONGEST_TITLE), null),
+  say: v.nullish(words(LONGEST_SAY), null),
+  verbatim: v.exactOptional(v.boolean(() => t('must be true or false'))),
   picture: v.exactOptional(picture),
   show,
+  keys: v.exactOptional(v.array(text(100), () => t('must be a list of keys'))),
 };
 
 /** Makes a step's schema also accept `hi`, the old name of `highlight`, which shared files and links may still use. */
@@ -380,7 +384,7 @@ const edition = v.pipe(
 export const SceneSchema = v.strictObject({
   format: v.picklist(SCENE_FORMATS),
   id: slug,
-  title: words(80),
+  title: words(LONGEST_TITLE),
   minutes: v.nullish(integer(1, 120), null),
   edition: v.exactOptional(edition),
   api: v.exactOptional(oneOf(APIS)),

@@ -5,6 +5,9 @@
 import { bytesOf } from '../base/bytes.ts';
 import { must } from '../base/assert.ts';
 import type { Value } from '../base/expression.ts';
+import { inLine } from '../lab/script-runs/in-line.ts';
+import { argumentsOf, storyLineOf, type StoryLine } from '../lab/script-runs/story-line.ts';
+import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import type { RunAnswer } from '../lab/verbs/answers.ts';
 import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
@@ -13,6 +16,7 @@ import { t, paragraph } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
 import {
   linesWait,
+  tellsStories,
   WITHHELD,
   type SceneQuestion,
   type AlternativeRun,
@@ -21,9 +25,12 @@ import {
 } from './scene-format.ts';
 import { SceneLines, type SceneLineOptions } from './scene-lines.ts';
 import { steerLines } from './steer-lines.ts';
-import { plainText, type StepTexts } from './scene-words.ts';
+import { asWritten, authoredTexts, plainText, type StepTexts } from './scene-words.ts';
+import { blocksOf, resolvedRef, type LineBlock } from './step-lines.ts';
+import { lineAt, sourceLinesOf } from './story/source-lines.ts';
 import {
   bindValues,
+  checkExpectation,
   checkExpectations,
   lineProblem,
   waitFor,
@@ -52,6 +59,8 @@ export interface StepFailed extends StepProblem {
   /** The id of the failed step, or null if the scene failed before its first step. */
   readonly id: string | null;
   readonly at: number;
+  /** The line that failed, if the scene was read from a script. */
+  readonly line?: number;
 }
 
 export type SceneStepResult = StepDone | StepFailed;
@@ -83,6 +92,12 @@ const OPENS_WITHIN = '10s';
 /** One of a scene's console lines. `id` is its step's, or null for the scene's own setup. */
 export type PlacedLine = Pick<StepFailed, 'id' | 'place' | 'text'>;
 
+/** What a step's `do` has produced so far. */
+interface PlayedLines {
+  readonly commands: string[];
+  pointed: readonly string[];
+}
+
 export class SceneRun {
   readonly scene: Scene;
   readonly lines: SceneLines;
@@ -113,19 +128,23 @@ export class SceneRun {
    * election timeouts, and its `setup`. Returns the failure, or null on success.
    */
   async begin(): Promise<StepFailed | null> {
-    if (this.scene.start === null) {
+    const { start, steer: steering, setup = [], script } = this.scene;
+    // A first step with `until` may want to show the first election.
+    const awaitsLeader = start === null && (setup.length > 0 || script[0]?.until === null);
+    // With nothing to steer, begin exactly as a script does, so that a script and its lesson have one journal.
+    const beginsAsScript = awaitsLeader && linesWait(this.scene) && steering.length === 0;
+    if (start === null && !beginsAsScript) {
       const problem = await waitFor(this.#lab, readyCondition(this.scene), OPENS_WITHIN);
       if (problem !== null) return this.#failed(null, { ...problem, place: 'opening' });
     }
-    for (const [i, steer] of this.scene.steer.entries()) {
+    for (const [i, steer] of steering.entries()) {
       for (const line of steerLines(steer)) {
         const answer = await this.#lab.run(line);
         if (!answer.ok) return this.#failed(null, lineProblem(`steer[${i}]`, line, answer));
       }
     }
-    const { start, setup = [], script } = this.scene;
-    // The first election comes after `steer`, which may decide it. A first step with `until` may want to show it.
-    if (start === null && (setup.length > 0 || script[0]?.until === null)) await this.lines.ready();
+    // The first election comes after `steer`, which may decide it.
+    if (awaitsLeader) await this.lines.ready();
     return this.#setUp(null, setup);
   }
 
@@ -177,8 +196,13 @@ export class SceneRun {
   }
 
   async #play(step: SceneStep, ask: SceneQuestion | null): Promise<SceneStepResult> {
-    const linesOrFailure = (await this.#setUp(step.id, step.setup)) ?? (await this.#runLines(step));
-    if (!Array.isArray(linesOrFailure)) return linesOrFailure;
+    const played: PlayedLines = { commands: [], pointed: [] };
+    let failure = step.setup ? await this.#unseen(() => this.#setUp(step.id, step.setup)) : null;
+    for (const block of blocksOf(step.do)) {
+      const work = (): Promise<StepFailed | null> => this.#runBlock(step, block, played);
+      failure ??= await (block.isHidden ? this.#unseen(work) : work());
+    }
+    if (failure !== null) return failure;
     const problem =
       (await waitFor(this.#lab, step.until, step.within)) ??
       (await bindValues(this.#lab, step.bind, this.#bound)) ??
@@ -190,12 +214,25 @@ export class SceneRun {
       ok: true,
       id: step.id,
       at: await this.#lab.now(),
-      lines: linesOrFailure,
+      lines: played.commands,
       bound: { ...this.#bound },
-      highlight: step.highlight.map((ref) => plainText(ref, this.#bound)),
+      highlight: [...step.highlight.map((ref) => plainText(ref, this.#bound)), ...played.pointed],
       answer,
-      texts: { title: step.title, say: step.say },
+      texts: await this.#textsOf(step),
     };
+  }
+
+  #unseen<Result>(work: () => Promise<Result>): Promise<Result> {
+    return this.#lab.unseen?.(work) ?? work();
+  }
+
+  async #textsOf(step: SceneStep): Promise<StepTexts> {
+    const texts = authoredTexts(step);
+    if (step.say !== null) return texts;
+    const { what, then } = await this.#lab.headline();
+    return texts.title === null && then !== null
+      ? { title: asWritten(what), say: asWritten(then) }
+      : { title: texts.title, say: asWritten(paragraph([what, then])) };
   }
 
   /** Evaluates the question's `answer` against the cluster, and returns the id of the right option. */
@@ -214,37 +251,82 @@ export class SceneRun {
     return fail(t('This is {value}, and the options are {ids}.', { value, ids: series(ids) }));
   }
 
-  async #runLines(step: SceneStep): Promise<string[] | StepFailed> {
-    const lines: string[] = [];
+  async #runBlock(
+    step: SceneStep,
+    { isHidden, lines }: LineBlock,
+    played: PlayedLines,
+  ): Promise<StepFailed | null> {
     const within = must(durationOf(step.within), 'a duration');
-    const isRacing = step.until !== null;
-    for (const [i, line] of step.do.entries()) {
-      const place = `do[${i}]`;
-      const answer = await this.#runLine({ id: step.id, place, text: line }, { isRacing, within });
-      if (!answer.ok) return this.#failed(step.id, lineProblem(place, line, answer));
-      if (answer.kind === 'command') lines.push(answer.line);
+    const options: SceneLineOptions = isHidden
+      ? { within, setup: 'step' }
+      : { within, isRacing: step.until !== null, isWatched: tellsStories(this.scene) };
+    for (const { text, index } of lines) {
+      const place = `do[${index}]`;
+      const story = storyLineOf(text);
+      if (story !== null) {
+        const problem = await this.#tell(story, played);
+        if (problem === null) continue;
+        return this.#failed(step.id, { ...problem, place, text });
+      }
+      const answer = await this.#runLine({ id: step.id, place, text }, options);
+      if (!answer.ok) return this.#failed(step.id, lineProblem(place, text, answer));
+      if (answer.kind === 'command' && !isHidden) played.commands.push(answer.line);
     }
-    return lines;
+    return null;
+  }
+
+  /** Runs an `expect` or a `point` line. */
+  async #tell(
+    story: StoryLine,
+    played: PlayedLines,
+  ): Promise<Pick<StepProblem, 'reason' | 'values'> | null> {
+    if (story.word === 'expect') return checkExpectation(this.#lab, story.rest);
+    played.pointed = await Promise.all(
+      argumentsOf(story).map((ref) => resolvedRef(this.#lab, ref)),
+    );
+    const unknown = played.pointed.find((ref) => ref.includes('{'));
+    if (unknown === undefined) return null;
+    return { reason: t('{thing} names nothing at this moment.', { thing: unknown }), values: [] };
   }
 
   async #failed(
     id: string | null,
     { place, text, reason, values }: StepProblem,
   ): Promise<StepFailed> {
-    return { ok: false, id, place, text, reason, values, at: await this.#lab.now() };
+    const failed = { ok: false, id, place, text, reason, values } as const;
+    return { ...withLine(this.scene, failed), at: await this.#lab.now() };
   }
+}
+
+/** Returns the path of the field in which a step failed. */
+export function pathOf({ script }: Scene, failed: Pick<StepFailed, 'id' | 'place'>): FieldPath {
+  const field = (failed.place.match(/[\w$]+/g) ?? []).map((part) =>
+    /^\d+$/.test(part) ? Number(part) : part,
+  );
+  const step = failed.id === null ? [] : ['script', script.findIndex(({ id }) => id === failed.id)];
+  return [...step, ...field];
+}
+
+/** If the scene was read from a script, adds the line's number, and quotes the line as it stands there. */
+export function withLine<Failure extends PlacedLine>(scene: Scene, failed: Failure): Failure {
+  const line = lineAt(sourceLinesOf(scene), pathOf(scene, failed));
+  if (line === null) return failed;
+  const text = failed.place.startsWith('expect') ? `expect ${failed.text}` : failed.text;
+  return { ...failed, line, text };
 }
 
 /**
  * Describes a failed step, as in:
  * `Step lead, until: leader('r1') == 's1' — This did not happen within 5.0 s. leader('r1') is 's2'.`
  */
-export function failureWords(failure: StepProblem & Pick<StepFailed, 'id'>): string {
-  const { id, place, text, reason, values } = failure;
-  return paragraph([
+export function failureWords(failure: StepProblem & Pick<StepFailed, 'id' | 'line'>): string {
+  const { id, line, place, text, reason, values } = failure;
+  const inLesson =
     id === null
       ? t('Before the first step, {place}: {text} — {reason}', { place, text, reason })
-      : t('Step {id}, {place}: {text} — {reason}', { id, place, text, reason }),
+      : t('Step {id}, {place}: {text} — {reason}', { id, place, text, reason });
+  return paragraph([
+    line === undefined ? inLesson : inLine(line, t('{line} — {reason}', { line: text, reason })),
     ...values.map((part) =>
       t('{expression} is {value}.', { expression: part.text, value: part.value }),
     ),

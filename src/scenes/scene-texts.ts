@@ -35,10 +35,11 @@ export function textsOfScene(scene: Scene): LocalizedText[] {
 
 const stepWith = (step: SceneStep, change: Change): SceneStep => ({
   ...step,
+  ...(step.chapter && { chapter: change(step.chapter) }),
   ask: step.ask && askWith(step.ask, change),
   ...(step.action && { action: { ...step.action, label: change(step.action.label) } }),
   title: step.title && change(step.title),
-  say: change(step.say),
+  say: step.say && change(step.say),
   ...(step.try && { try: tryWith(step.try, change) }),
 });
 

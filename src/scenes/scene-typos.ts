@@ -10,6 +10,7 @@ import { withBraces } from '../lab/console/console.ts';
 import { refereeFunctions } from './referee.ts';
 import { namesRead } from './scene-bindings.ts';
 import type { Scene, SceneStep } from './scene-format.ts';
+import { storyLineOf } from '../lab/script-runs/story-line.ts';
 import { quotesNote } from '../lab/syntax/curly-quotes.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { readWords } from '../lab/syntax/line-tokens.ts';
@@ -88,6 +89,8 @@ export class Typos {
 }
 
 function conditionsIn(line: string): string[] {
+  const story = storyLineOf(line);
+  if (story?.word === 'expect') return [story.rest];
   try {
     const { tokens } = readWords(withBraces(line).text);
     return tokens.filter(({ type }) => type === 'braces').map(({ text }) => text);

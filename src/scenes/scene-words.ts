@@ -38,9 +38,32 @@ export function stepWords(
   return { title: texts.title === null ? null : say(texts.title), say: say(texts.say) };
 }
 
-export type StepTexts = Pick<SceneStep, 'title' | 'say'>;
+export interface StepTexts {
+  readonly title: LocalizedText | null;
+  readonly say: LocalizedText;
+}
+
+/** Returns the texts that the author gave a step, ready to be rendered. `say` is empty if there is none. */
+export function authoredTexts({ chapter, title, say, verbatim }: SceneStep): StepTexts {
+  const shown = (text: LocalizedText): LocalizedText => (verbatim ? asWritten(text) : text);
+  const heading = title === null ? chapter && asWritten(chapter) : shown(title);
+  return { title: heading ?? null, say: shown(say ?? '') };
+}
 
 const PLACEHOLDER = /\{\{\s*(\$[A-Za-z]\w*)\s*\}\}/g;
+
+/** Matches a placeholder, or a character that `asWritten` has protected. No author can write the second form. */
+const INSERTION = new RegExp(`${PLACEHOLDER.source}|\\{\\{'(.)'\\}\\}`, 'g');
+
+/** Returns a text that renders as these very characters, in each of its languages. */
+export function asWritten(text: LocalizedText): LocalizedText {
+  const protect = (words: string): string => words.replace(/[{}\]]/g, "{{'$&'}}");
+  if (typeof text === 'string') return protect(text);
+  return Object.fromEntries(Object.entries(text).map(([code, words]) => [code, protect(words)]));
+}
+
+/** Whether rendering would change or refuse this text. */
+export const hasMarkup = (text: string): boolean => /\{\{|\}\}/.test(text) || MARK.test(text);
 
 /** Returns the variable names in a text's `{{$name}}` placeholders. */
 export const boundNames = (text: string): string[] =>
@@ -92,8 +115,10 @@ export const renderSceneText = (text: string, bound: Readonly<Record<string, Val
 
 /** Fills in a text's placeholders, formatting node names and numbers as the UI does. */
 const withValues = (text: string, bound: Readonly<Record<string, Value>>): string =>
-  text.replace(PLACEHOLDER, (_, name: string) =>
-    clipped(formatValue(bound[name] ?? null), LONGEST),
+  text.replace(
+    INSERTION,
+    (_, name: string, character?: string) =>
+      character ?? clipped(formatValue(bound[name] ?? null), LONGEST),
   );
 
 /** Fills in bound values without formatting them, for use in references and console lines. */

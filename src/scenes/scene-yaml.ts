@@ -1,14 +1,18 @@
-// Parses a scene (a lesson or challenge) from YAML or JSON, and writes it back. Errors include a line and column.
+// Parses a scene (a lesson or challenge) from YAML, JSON or a script, and writes it back. Errors include a line and column.
 
 import { isAlias, isNode, LineCounter, parseDocument, visit, type Document } from 'yaml';
 import { refuse } from '../lab/recording/recording-format.ts';
 import type { Scene } from './scene-format.ts';
+import { isScriptText } from '../lab/script-runs/is-script.ts';
 import { normalizeLines } from '../lab/files/decode.ts';
 import { problemWords, type FieldProblem } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
 import { cutsIn } from './cut-text.ts';
+import { statedMeanings } from './scene-dialect.ts';
 import { writeFields } from './scene-layout.ts';
 import { readScene } from './scene-reader.ts';
+import { readStory } from './story/read-story.ts';
+import { lineAt, sourceLinesOf } from './story/source-lines.ts';
 import {
   offsetOf,
   readRepaired,
@@ -33,6 +37,7 @@ export function readSceneText(text: string): SceneTextRead {
         most: SCENE_LENGTH_MAX,
       }),
     );
+  if (isScriptText(text)) return readStory(text);
   try {
     return readRepaired(normalizeLines(text), readDocument);
   } catch (error) {
@@ -68,13 +73,13 @@ function readDocument(text: string): SceneTextRead {
     );
   const data: unknown = document.toJS();
   const read = readScene(data);
-  const lineAt = (offset: number | null) => lines.linePos(offset ?? 0).line;
+  const lineOf = (offset: number | null) => lines.linePos(offset ?? 0).line;
   const cuts = cutsIn(document, text);
   if (read.ok)
-    return { ...read, cuts: cuts.map(({ at, message }) => ({ line: lineAt(at), message })) };
+    return { ...read, cuts: cuts.map(({ at, message }) => ({ line: lineOf(at), message })) };
   const place = offsetOf(document, read.problem.path);
   // If YAML truncated a value, report that instead. The error about the leftover text would confuse the author.
-  const cut = cuts.find(({ at }) => lineAt(at) === lineAt(place));
+  const cut = cuts.find(({ at }) => lineOf(at) === lineOf(place));
   if (cut !== undefined) return refuseAt(lines.linePos(cut.at), cut.message);
   const words = problemWords(read.problem, data);
   return place === null
@@ -85,6 +90,11 @@ function readDocument(text: string): SceneTextRead {
 /** Adds line numbers to the problems of a scene that was parsed from `text`. */
 export function onLines(problems: readonly FieldProblem[], text: string): YamlLineProblem[] {
   if (problems.length === 0) return [];
+  const story = isScriptText(text) ? readStory(text) : null;
+  if (story?.ok === true) {
+    const source = sourceLinesOf(story.scene);
+    return problems.map(({ path, message }) => ({ line: lineAt(source, path) ?? 1, message }));
+  }
   const { document, lines } = parseScene(withPlainSpaces(normalizeLines(text)));
   return problems.map(({ path, message }) => ({
     line: lines.linePos(offsetOf(document, path) ?? 0).line,
@@ -93,7 +103,9 @@ export function onLines(problems: readonly FieldProblem[], text: string): YamlLi
 }
 
 /** Serializes a scene in the style of a handwritten file. `readSceneText` parses it back to the same scene. */
-export const writeSceneText = (scene: Scene): string => writeFields('', scene);
+export const writeSceneText = (scene: Scene): string =>
+  // A script leaves its kind of keys to its lines, and those change once an author extends the lesson.
+  writeFields('', { ...scene, ...(sourceLinesOf(scene) && statedMeanings(scene)) });
 
 /** Returns the offset of the first YAML alias or anchor, or null if there is none. */
 export function aliasIn(document: Document.Parsed): number | null {

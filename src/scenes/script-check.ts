@@ -5,6 +5,8 @@ import type { Value, Vocabulary } from '../base/expression.ts';
 import { placedMistakeWords } from '../lab/conditions/evaluation.ts';
 import { JournalTail } from '../lab/conditions/journal-tail.ts';
 import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
+import { argumentsOf, storyLineOf } from '../lab/script-runs/story-line.ts';
+import { storyLineProblem } from '../lab/script-runs/story-rules.ts';
 import { atCharacter } from '../lab/syntax/field-path.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import { mainText, type LocalizedText } from '../language/authored.ts';
@@ -13,6 +15,8 @@ import { newWorld } from '../projections/state/world.ts';
 import { storeNode } from '../tikv/ids.ts';
 import { LONGEST_WAIT } from './scene-format.ts';
 import { boundNames, textProblem } from './scene-words.ts';
+import { refProblem } from './scene-refs.ts';
+import { REF_EXPRESSION } from './step-lines.ts';
 import { readAhead } from './read-ahead.ts';
 
 /** Returns the store or client that a `join` line adds to the cluster. */
@@ -37,6 +41,8 @@ export class ScriptChecker {
   readonly nodes: readonly string[];
   readonly #names: Record<string, () => Value>;
   readonly vocabulary: Vocabulary;
+  /** Whether the steps may be written as a script's are. */
+  tellsStories = false;
 
   constructor(nodes: readonly string[], functions: Vocabulary['functions'] = {}) {
     this.nodes = [...new Set(nodes)];
@@ -57,6 +63,7 @@ export class ScriptChecker {
   copy(): ScriptChecker {
     const other = new ScriptChecker(this.nodes, this.vocabulary.functions);
     for (const name of Object.keys(this.#names)) other.bind(name);
+    other.tellsStories = this.tellsStories;
     return other;
   }
 
@@ -83,13 +90,35 @@ export class ScriptChecker {
     if (expressionError !== null) return expressionError;
     if (!read.ok) return atCharacter(read.reason, read.from);
     const { action } = read;
-    if (action.type === 'command' || (mayTry && action.type === 'try')) return null;
+    if (action.type === 'command' || (mayTry && ['try', 'undo'].includes(action.type))) return null;
+    if (action.type === 'histories') return t('A lesson has only one history. Remove this line.');
     if (!WAITS.includes(action.type)) return t('This line does not change the cluster. Remove it.');
     if (!mayWait)
       return t(
         'A step’s lines cannot move time. Write until: 500ms, or until: with an expression.',
       );
     return action.type === 'until' ? this.expression(action.expression) : null;
+  }
+
+  /** Like `line`, for a line under a step's `do`. */
+  stepLine(text: string): string | null {
+    if (!this.tellsStories) return this.line(text, false, true);
+    const story = storyLineOf(text);
+    if (story === null) return this.line(text, true, true);
+    if (['say', 'title', 'view'].includes(story.word))
+      return t('In a lesson, this is a field of the step: `say`, `chapter` or `picture`.');
+    if (story.word === 'expect') return this.expression(story.rest);
+    if (story.word !== 'point') return storyLineProblem(story, story.word === 'show');
+    const problems = argumentsOf(story).flatMap((ref) => {
+      const expressions = [...ref.matchAll(REF_EXPRESSION)].map(([, each = '']) => each);
+      // An expression's value is known only when the lesson plays, like that of a placeholder.
+      const form = refProblem(
+        ref.replace(REF_EXPRESSION, () => '{{$value}}'),
+        this.nodes,
+      );
+      return [form, ...expressions.map((each) => this.expression(each))];
+    });
+    return problems.find((problem) => problem !== null) ?? null;
   }
 
   /** Checks the `{{$name}}` placeholders in a text's main language. `translationProblems` checks the other languages. */

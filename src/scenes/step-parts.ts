@@ -7,13 +7,17 @@ import { atCharacter } from '../lab/syntax/field-path.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import type { RunAnswer, UnmetKind, UntilAnswer } from '../lab/verbs/answers.ts';
 import { t } from '../language/translate.ts';
+import type { Wording } from '../projections/explanations/narrator/narration.ts';
 import type { Micros } from '../tikv/ids.ts';
 
 /** The cluster operations needed to play a scene (a lesson or challenge). */
 export interface SceneLab {
   run(line: string): MaybePromise<RunAnswer>;
   runSetup(line: string, isOpening: boolean): MaybePromise<RunAnswer>;
-  until(expression: string, options: { readonly within: string }): MaybePromise<UntilAnswer>;
+  until(
+    expression: string,
+    options: { readonly within: string | number },
+  ): MaybePromise<UntilAnswer>;
   awaitLine(wait: LineWait): MaybePromise<LineWaitAnswer>;
   /** Advances virtual time by `micros`. */
   pass(micros: Micros): MaybePromise<void>;
@@ -21,6 +25,10 @@ export interface SceneLab {
   bind(name: string, value: Value): MaybePromise<void>;
   /** Returns the current virtual time in milliseconds. */
   now(): MaybePromise<number>;
+  /** Returns what Loom itself says about the cluster now. */
+  headline(): MaybePromise<Wording>;
+  /** Runs work that a viewer must not see. A lab without a viewer needs no such method. */
+  unseen?<Result>(work: () => Promise<Result>): Promise<Result>;
 }
 
 type MaybePromise<T> = T | Promise<T>;
@@ -80,10 +88,17 @@ export async function checkExpectations(
   expect: readonly string[],
 ): Promise<StepProblem | null> {
   for (const [i, text] of expect.entries()) {
-    const place = `expect[${i}]`;
-    const found = await lab.evaluate(text);
-    if (!found.ok) return { place, text, reason: found.reason, values: [] };
-    if (!found.value) return { place, text, reason: t('This is false.'), values: found.parts };
+    const problem = await checkExpectation(lab, text);
+    if (problem !== null) return { ...problem, place: `expect[${i}]`, text };
   }
   return null;
+}
+
+export async function checkExpectation(
+  lab: SceneLab,
+  condition: string,
+): Promise<Pick<StepProblem, 'reason' | 'values'> | null> {
+  const found = await lab.evaluate(condition);
+  if (!found.ok) return { reason: found.reason, values: [] };
+  return found.value ? null : { reason: t('This is false.'), values: found.parts };
 }

@@ -109,7 +109,7 @@ function markProblem(picture: Picture | null, ref: string | null, path: FieldPat
 function marksProblem(picture: Picture | null, step: SceneStep, path: FieldPath): Problem {
   return (
     firstOf(step.highlight, (ref, i) => markProblem(picture, ref, [...path, 'highlight', i])) ??
-    firstOf(textSpansOf(mainText(step.say)), ({ ref }) =>
+    firstOf(textSpansOf(step.verbatim === true ? '' : mainText(step.say ?? '')), ({ ref }) =>
       markProblem(picture, ref, [...path, 'say']),
     )
   );

@@ -6,7 +6,9 @@ import { nodesOfCluster } from '../sim/simulation.ts';
 import { clusterProblem } from '../lab/recording/recording-format.ts';
 import { hasChoices } from './scene-dialect.ts';
 import {
+  ACCOUNTS_SHOWN,
   SCENE_FORMAT,
+  tellsStories,
   type ReasonSource,
   type SceneQuestion,
   type Scene,
@@ -61,22 +63,22 @@ function formatProblem(scene: Scene): Problem {
   );
 }
 
-const ACCOUNTS_SHOWN = 4;
-
 const hasAccounts = (picture: Picture | null = null): boolean =>
   resolveView(picture).pins === 'given';
 
 function pictureProblem({ picture, script, cluster: { accounts } }: Scene): Problem {
-  const bankStepIndex = script.findIndex((each) => hasAccounts(each.picture));
-  const hasBank = hasAccounts(picture) || bankStepIndex >= 0;
-  if (!hasBank || (accounts.length > 0 && accounts.length <= ACCOUNTS_SHOWN)) return null;
-  return at(
-    hasAccounts(picture) ? ['picture'] : ['script', bankStepIndex, 'picture'],
-    t(
-      'The bank shows 1 to {most} accounts, and this cluster has {count}. Write them in the cluster: accounts: [ann, bob].',
-      { most: ACCOUNTS_SHOWN, count: accounts.length },
-    ),
-  );
+  return firstOf(script, (step, i) => {
+    const { length: count } = step.keys ?? accounts;
+    if (!hasAccounts(step.picture ?? picture) || (count > 0 && count <= ACCOUNTS_SHOWN))
+      return null;
+    return at(
+      step.picture === undefined ? ['picture'] : ['script', i, 'picture'],
+      t(
+        'The bank shows 1 to {most} accounts, and this cluster has {count}. Write them in the cluster: accounts: [ann, bob].',
+        { most: ACCOUNTS_SHOWN, count },
+      ),
+    );
+  });
 }
 
 function ruleProblem(name: string): string | null {
@@ -155,6 +157,7 @@ function scriptProblem(scene: Scene): Problem {
       ),
     );
   const check = new ScriptChecker(nodesIn(scene));
+  check.tellsStories = tellsStories(scene);
   return stepsProblem(scene.script, ['script'], check) ?? challengeProblem(scene, check);
 }
 
@@ -190,7 +193,7 @@ function stepProblem(step: SceneStep, path: FieldPath, check: ScriptChecker): Pr
     (step.ask === null ? null : askProblem(step.ask, [...path, 'ask'], check)) ??
     actionProblem(step, [...path, 'action'], check) ??
     checkEach(step.setup ?? [], 'setup', (line) => check.line(line, true, true)) ??
-    checkEach(step.do, 'do', (line) => check.line(line, false, true)) ??
+    checkEach(step.do, 'do', (line) => check.stepLine(line)) ??
     (step.until === null ? null : at([...path, 'until'], check.until(step.until)));
   if (earlyProblem !== null) return earlyProblem;
   for (const [name, expression] of Object.entries(step.bind)) {
@@ -208,9 +211,18 @@ function stepProblem(step: SceneStep, path: FieldPath, check: ScriptChecker): Pr
       'highlight',
       (ref) => check.text(ref) ?? refProblem(ref, check.nodes),
     ) ??
-    at([...path, 'title'], check.text(step.title ?? '')) ??
-    at([...path, 'say'], check.text(step.say) ?? linkProblem(step.say, check)) ??
+    textsProblem(step, path, check) ??
     (step.ask === null ? null : at([...path, 'ask', 'answer'], check.expression(step.ask.answer)))
+  );
+}
+
+function textsProblem(step: SceneStep, path: FieldPath, check: ScriptChecker): Problem {
+  const { title, say, verbatim } = step;
+  if (say === null && !check.tellsStories) return at([...path, 'say'], t('is missing. Add it.'));
+  if (verbatim === true) return null;
+  return (
+    at([...path, 'title'], check.text(title ?? '')) ??
+    at([...path, 'say'], check.text(say ?? '') ?? linkProblem(say ?? '', check))
   );
 }
 

@@ -2,6 +2,7 @@
 // cluster is paused while it is open. The scene's commands bypass the session that views use, so they can be
 // distinguished from the user's commands.
 
+import { asWork } from '../protocol/pending-work.ts';
 import { MEANINGS } from '../../lab/dialects/meanings.ts';
 import { t } from '../../language/translate.ts';
 import { dialectOfScene } from '../../scenes/scene-dialect.ts';
@@ -33,9 +34,10 @@ export function newSceneSession(
   close: () => void,
   addressEdition?: number,
 ) {
+  let isUnseen = false;
   /** Moves time, at the scene's pace, until the pending wait has its answer. */
   const played = async <Answer>(answer: Promise<Answer>): Promise<Answer> => {
-    if (scene.pace === 'fast') {
+    if (scene.pace === 'fast' || isUnseen) {
       await call.hurry();
       return answer;
     }
@@ -69,12 +71,25 @@ export function newSceneSession(
     evaluate: call.evaluate,
     bind: call.bind,
     now: call.now,
+    headline: call.headline,
+    async unseen(work) {
+      if (scene.pace === 'fast') return work();
+      isUnseen = true;
+      scene.onUnseen(true);
+      // As pending work, it keeps a film from taking a frame before it is over.
+      return asWork('hidden lines', work()).finally(() => {
+        isUnseen = false;
+        scene.onUnseen(false);
+      });
+    },
   };
   let reportClosed = (): void => undefined;
   const scene = {
     /** The session that views use. */
     session: session as Session,
     pace: 'shown' as ScenePace,
+    /** Called when hidden lines begin and end in a step that is being watched. */
+    onUnseen: (_isUnseen: boolean): void => undefined,
     closed: new Promise<void>((resolve) => (reportClosed = resolve)),
     close(): void {
       close();

@@ -1,6 +1,7 @@
 // Defines the calls, replies and notifications between the page and the simulation thread. Order is preserved, so when a
 // reply arrives, the page already has all earlier journal records.
 
+import type { Wording } from '../../projections/explanations/narrator/narration.ts';
 import type { LineWait, LineWaitAnswer } from '../../lab/script-runs/line-wait.ts';
 import type { Mark } from '../../sim/mark.ts';
 import type { NodePlace } from './browser-lab.ts';
@@ -152,6 +153,8 @@ export interface ConductorCalls
   /** Fast-forwards to the condition that `reach` or `awaitLine` is waiting for. */
   hurry(): void;
   evaluate(expression: string): Evaluation;
+  /** What Loom says about the cluster now, for a lesson's step that has no text of its own. */
+  headline(): Wording;
   /** Makes a value available to expressions under this name. */
   bind(name: string, value: Value): void;
   /** Cancels all pending conditions. */
@@ -199,6 +202,7 @@ export function crashFallbacks(reason: string) {
     'program.start': refused,
     'program.move': refused,
     evaluate: refused,
+    headline: { what: reason, then: null },
     import: refused,
     openLink: refused,
     switchCluster: refused,

@@ -304,6 +304,11 @@ class ConductorService {
       awaitLine: (wait) => this.#awaitLine(wait),
       hurry: () => this.#hurry(),
       evaluate: (text) => this.#cluster.running?.lab.evaluate(text) ?? noCluster().evaluate,
+      headline: () =>
+        this.#withLab(
+          async ({ lab }) => (await import('../../lab/explain/headline.ts')).headlineOf(lab),
+          noCluster().headline,
+        ),
       bind: (name, value) => this.#cluster.running?.lab.bind(name, value),
       cancel: () => this.#cluster.running?.lab.cancel(),
       step: () => this.#step(),

@@ -102,7 +102,7 @@ function takeawaysOf({ script, challenge }: SceneSource): string[] {
   );
   if (rules.length > 0) return rules;
   const texts = script
-    .map(({ title, say }) => inLanguage(title ?? say))
+    .map(({ title, say }) => inLanguage(title ?? say ?? ''))
     .filter((say) => !say.includes('{{'));
   return texts.slice(-1);
 }

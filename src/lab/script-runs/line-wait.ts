@@ -2,10 +2,12 @@
 // state between waits, and whoever owns the cluster advances time.
 
 import { unsettledWords } from '../../projections/explanations/narrator/unsettled.ts';
+import { isSettled } from '../../projections/topics/clients/client-status.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { readLine } from '../console/console.ts';
 import type { LabCore } from '../core/lab-core.ts';
 import type { SettleEnd } from '../core/settle.ts';
+import type { LineAction } from '../verbs/verb.ts';
 import { ClusterEffect } from './cluster-effect.ts';
 import { clientWait, effectWait, lineStart, openOps, type LineStart } from './in-order.ts';
 
@@ -15,6 +17,7 @@ export type LineWait = {
   readonly background: readonly number[];
 } & (
   | { readonly for: 'cluster' }
+  | { readonly for: 'settle' }
   | { readonly for: 'client'; readonly line: string }
   | { readonly for: 'effect'; readonly start: LineStart }
 );
@@ -26,7 +29,11 @@ export interface LineWaitAnswer {
   readonly open: readonly number[];
   /** Follows a wait for the client, unless the line has no effect to wait for. */
   readonly start: LineStart | null;
+  /** Follows a wait for the client, if the line itself only lets time pass. */
+  readonly pause?: Pause;
 }
+
+export type Pause = Extract<LineAction, { type: 'wait' | 'until' | 'settle' }>;
 
 export interface PolledWait {
   readonly within: Micros;
@@ -43,8 +50,17 @@ export function beginLineWait(lab: LabCore, wait: LineWait): PolledWait {
       why: end === 'timed-out' ? unsettledWords(lab.world) : null,
       open: openOps(lab.world),
       start: wait.for === 'client' ? lineStart(lab, wait.line) : null,
+      ...(wait.for === 'client' && pauseOf(lab, wait.line)),
     }),
   };
+}
+
+function pauseOf(lab: LabCore, line: string): Pick<LineWaitAnswer, 'pause'> {
+  const read = readLine(line, lab.names(), lab.edition);
+  if (!read.ok) return {};
+  const { action } = read;
+  const isPause = action.type === 'wait' || action.type === 'until' || action.type === 'settle';
+  return isPause ? { pause: action } : {};
 }
 
 function conditionOf(lab: LabCore, wait: LineWait): () => boolean {
@@ -54,6 +70,8 @@ function conditionOf(lab: LabCore, wait: LineWait): () => boolean {
       const start = new ClusterEffect(lab.world, [], 0);
       return () => start.isOver();
     }
+    case 'settle':
+      return () => isSettled(lab.world);
     case 'client': {
       const read = readLine(wait.line, lab.names(), lab.edition);
       return clientWait(lab.world, read, (op) => !background.has(op));

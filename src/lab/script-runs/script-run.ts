@@ -6,8 +6,12 @@ import type { LabCore } from '../core/lab-core.ts';
 import { beginSettle } from '../core/settle.ts';
 import { quotesNote } from '../syntax/curly-quotes.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
+import { lineRefused } from '../verbs/refusals.ts';
 import { clientWait, InOrder } from './in-order.ts';
-import { inLine, type Script, type ScriptLine } from './script.ts';
+import { inLine } from './in-line.ts';
+import type { Script, ScriptLine } from './script.ts';
+import type { StoryLine } from './story-line.ts';
+import { storyLineFailure } from './story-rules.ts';
 import { AwaitedRequests } from './unanswered.ts';
 
 type ScriptLab = LabCore & { run(line: string): Promise<RunAnswer> };
@@ -38,6 +42,12 @@ export class ScriptRun {
     await order?.ready(lab);
     for (const line of lines) {
       onBegin?.(line);
+      if (line.story !== undefined) {
+        const answer = this.#tell(line.story);
+        yield { ...line, at: lab.conductor.now, answer, warnings: [] };
+        if (!answer.ok) return;
+        continue;
+      }
       const read = needsAnswers ? readLine(line.text, lab.names(), lab.edition) : null;
       if (read !== null)
         await this.#waitFor(clientWait(lab.world, read, (op) => this.#awaited.has(op)));
@@ -52,6 +62,17 @@ export class ScriptRun {
       yield { ...line, at, answer, warnings };
       if (!answer.ok) return;
     }
+  }
+
+  /** There is no picture here, so a story's words are printed and its `expect` lines checked. The rest does nothing. */
+  #tell(story: StoryLine): RunAnswer {
+    const { word, rest } = story;
+    const at = this.#lab.now();
+    const reason = storyLineFailure(story, (text) => this.#lab.evaluate(text));
+    if (reason !== null) return lineRefused({ kind: 'bad-line', reason }, at);
+    return ['say', 'title', 'expect'].includes(word)
+      ? { ok: true, kind: 'text', text: `${word} ${rest}`, at }
+      : { ok: true, kind: 'nothing', at };
   }
 
   /** Call this after the last line. Returns why the script fails for lack of an answer, or null if it does not. */

@@ -1,5 +1,7 @@
-// Parses scripts: text files that describe a cluster and then list console lines. Comments and empty lines are allowed.
+// Parses scripts: text files that describe a cluster and then list console lines. Story lines, such as `say` and
+// `expect`, may stand between them, and so may comments and empty lines.
 //
+//   title A write outlives its leader
 //   stores 5
 //   seed 7
 //   set network.latency 40
@@ -7,6 +9,7 @@
 //   put ann 43
 //   kill leader
 //   get ann
+//   say Nothing is lost.
 
 import { t } from '../../language/translate.ts';
 import { CLIENTS_MAX, withPds, type ClusterConfig } from '../../sim/cluster-config.ts';
@@ -25,6 +28,9 @@ import {
   seedProblem,
   type Read,
 } from '../recording/recording-format.ts';
+import { inLine } from './in-line.ts';
+import { storyLineOf, type StoryLine, type StoryWord } from './story-line.ts';
+import { storyLineProblem } from './story-rules.ts';
 
 export interface Script {
   /** The engine version that the script asks for, or null for the newest. */
@@ -45,6 +51,8 @@ export interface ScriptLine {
   /** The line number, starting at 1. */
   readonly number: number;
   readonly text: string;
+  /** Set if this is not a console line. */
+  readonly story?: StoryLine;
 }
 
 /** What a script's header can choose, and a caller can override. */
@@ -66,6 +74,9 @@ export const LINES_MAX = 100_000;
 /** Marks a line that is not part of the header. */
 const IS_COMMAND = Symbol('command');
 
+/** The story lines that say nothing about a moment of the run, and so may come before the header's other lines. */
+const ALLOWED_IN_HEAD: readonly StoryWord[] = ['title', 'view', 'hide', 'show'];
+
 /** Parses a script. Console lines are validated only when they run. */
 export function readScript(
   text: string,
@@ -76,6 +87,8 @@ export function readScript(
   const warnings: string[] = [];
   let declared: number | null = null;
   let chosen: ScriptChoices = {};
+  let isInHead = true;
+  let isHidden = false;
   const override = overrides.edition ?? null;
   const textLines = text.split(/\r\n?|\n/);
   // A trailing newline does not start another line.
@@ -90,31 +103,42 @@ export function readScript(
   for (const [i, line] of textLines.entries()) {
     const number = i + 1;
     if (line.trim() === '' || line.trim().startsWith('#')) continue;
+    const story = storyLineOf(line);
+    if (story !== null) {
+      const problem = storyLineProblem(story, isHidden);
+      if (problem !== null) return refuse(inLine(number, problem));
+      isHidden = story.word === 'hide' || (isHidden && story.word !== 'show');
+      isInHead &&= ALLOWED_IN_HEAD.includes(story.word);
+      lines.push({ number, text: line, story });
+      continue;
+    }
     const words = wordsOf(line);
+    if (!isInHead && isHeaderOnly(words)) return refuse(inLine(number, misplacedWords(words)));
     if (/^edition:?$/i.test(words[0] ?? '')) {
-      const read = readEditionLine(words, { isInHead: lines.length === 0, declared });
+      const read = readEditionLine(words, declared);
       if (!read.ok) return refuse(inLine(number, read.reason));
       declared = read.edition;
       continue;
     }
-    const choice = readChoiceLine(words, { isInHead: lines.length === 0, chosen });
+    const choice = readChoiceLine(words, chosen);
     if (choice !== null) {
       if (!choice.ok) return refuse(inLine(number, choice.reason));
       chosen = choice.chosen;
       continue;
     }
     const isOldCommand =
-      lines.length === 0 && (override ?? declared) === FIRST_EDITION && wasCommand(words, head);
+      isInHead && (override ?? declared) === FIRST_EDITION && wasCommand(words, head);
     if (isOldCommand) {
       const warning = t(
         'Edition 1 reads this line as a command, because its header is in lowercase. Later editions read it as part of the header.',
       );
       warnings.push(inLine(number, warning));
     }
-    const result = lines.length === 0 && !isOldCommand ? applyHeaderLine(head, words) : IS_COMMAND;
+    const result = isInHead && !isOldCommand ? applyHeaderLine(head, words) : IS_COMMAND;
     if (result === null) continue;
     if (result !== IS_COMMAND) return refuse(inLine(number, result));
     lines.push({ number, text: line });
+    isInHead = false;
   }
   const edition = override ?? declared;
   const meanings = meaningsOfEdition(edition);
@@ -153,15 +177,25 @@ function clientsUsedBy(lines: readonly ScriptLine[]): number {
   );
 }
 
+const headerWordOf = ([typed = '']: readonly string[]): string =>
+  typed.toLowerCase().replace(/:$/, '');
+
+const isHeaderOnly = (words: readonly string[]): boolean =>
+  ['edition', 'api', 'manual-time', 'in-order'].includes(headerWordOf(words));
+
+const misplacedWords = (words: readonly string[]): string =>
+  t('{word} belongs in the header. Move it before the first command.', {
+    word: headerWordOf(words),
+  });
+
 /** Reads `api KIND`, `manual-time` or `in-order`. Returns null for any other line. */
 function readChoiceLine(
-  [typed = '', ...args]: readonly string[],
-  { isInHead, chosen }: { readonly isInHead: boolean; readonly chosen: ScriptChoices },
+  words: readonly string[],
+  chosen: ScriptChoices,
 ): Read<{ readonly chosen: ScriptChoices }> | null {
-  const word = typed.toLowerCase().replace(/:$/, '');
+  const word = headerWordOf(words);
+  const args = words.slice(1);
   if (!['api', 'manual-time', 'in-order'].includes(word)) return null;
-  if (!isInHead)
-    return refuse(t('{word} belongs in the header. Move it before the first command.', { word }));
   const api = APIS.find((each) => each === args.join(' ').toLowerCase());
   if (word === 'api' && api === undefined) return refuse(t('Write api raw or api txn.'));
   if (word !== 'api' && args.length > 0)
@@ -173,9 +207,6 @@ function readChoiceLine(
   return { ok: true, chosen: word === 'api' ? { ...chosen, api } : { ...chosen, waits } };
 }
 
-export const inLine = (number: number, problem: string): string =>
-  t('Line {number}: {problem}', { number, problem });
-
 const wordsOf = (line: string): string[] =>
   line
     .replace(/\s#.*$/, '')
@@ -184,12 +215,8 @@ const wordsOf = (line: string): string[] =>
 
 function readEditionLine(
   words: readonly string[],
-  { isInHead, declared }: { readonly isInHead: boolean; readonly declared: number | null },
+  declared: number | null,
 ): Read<{ readonly edition: number }> {
-  if (!isInHead)
-    return refuse(
-      t('{word} belongs in the header. Move it before the first command.', { word: 'edition' }),
-    );
   if (words[0]?.endsWith(':'))
     return refuse(
       t('Write edition without a colon, such as edition {edition}.', { edition: FIRST_EDITION }),

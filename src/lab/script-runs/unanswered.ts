@@ -10,7 +10,7 @@ import { txnName } from '../../projections/topics/transactions/txn-words.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { awaitsExpiry } from './in-order.ts';
-import { inLine } from './script.ts';
+import { inLine } from './in-line.ts';
 
 export class AwaitedRequests {
   /** The number of the line that began each awaited operation. */

@@ -9,7 +9,7 @@ import { nodeName } from '../../projections/state/format.ts';
 import { hasLoad, leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
 import type { StepSource } from '../scene-format.ts';
-import { LONGEST_SAY } from '../scene-reader.ts';
+import { LONGEST_SAY, LONGEST_TITLE } from '../scene-reader.ts';
 import { buttonOf } from './buttons.ts';
 import { isReload, type RunSegment } from './segments.ts';
 import type { LessonDryRun } from './dry-run.ts';
@@ -21,8 +21,6 @@ import {
   verdictSentences,
 } from './table-words.ts';
 import { AS_USER } from '../../projections/topics/wording/perspective.ts';
-
-const LONGEST_TITLE = 80;
 
 /** These headlines describe the cluster without mentioning the action. */
 const GENERAL: ReadonlySet<NarrationKind> = new Set([

@@ -152,7 +152,7 @@ const rotated = <Item>(list: readonly Item[], shift: number): Item[] => [
 
 /** Builds a wrong option's `why`. It replaces the step's text, so it repeats that text after the answer if both fit. */
 function correction(scene: Scene, { say }: SceneStep, verdict: string): string {
-  const fullText = paragraph([verdict, sceneText(scene, say)]);
+  const fullText = paragraph([verdict, sceneText(scene, say ?? '')]);
   return fullText.length <= LONGEST_SAY ? fullText : verdict;
 }
 

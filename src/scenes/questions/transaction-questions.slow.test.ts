@@ -157,7 +157,7 @@ test('no write or commit that overlaps the reader answers its question', SLOW, a
     'try step read bob',
     'try step read ann',
   ]);
-  const says = ({ script }: Scene): string[] => script.map(({ say }) => mainText(say));
+  const says = ({ script }: Scene): string[] => script.map(({ say }) => mainText(say!));
   const expected = says(scene)
     .with(3, 'B is still open.')
     .with(5, 'C is still open.')
@@ -182,7 +182,7 @@ test('a typed run asks too, and no earlier step gives its answer away', SLOW, as
   `);
 
   const read = scene.script.findIndex((step) => step.do.join().endsWith('get bob'));
-  const sayBefore = (lesson: Scene): string => mainText(lesson.script[read - 1]!.say);
+  const sayBefore = (lesson: Scene): string => mainText(lesson.script[read - 1]!.say!);
   expect(sayBefore(scene)).toContain('older snapshots do not');
   const asking = await ask(scene, read);
   expect(sayBefore(asking)).toBe('T1 is still open.');

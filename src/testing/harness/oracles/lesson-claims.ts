@@ -112,7 +112,7 @@ export function misreadTerms({ id, script }: Scene): string[] {
   ]);
   // The page looks for terms in each stretch between a sentence's highlights.
   const stretches = texts.flatMap((text) =>
-    textSpansOf(mainText(text).replaceAll(/\{\{.*?\}\}/g, '1')),
+    textSpansOf(mainText(text ?? '').replaceAll(/\{\{.*?\}\}/g, '1')),
   );
   return stretches.flatMap(({ text, ref }) =>
     termsIn(ref === null ? text : '').flatMap(({ text: word, term }) => {

@@ -8,6 +8,7 @@ import { isAssignmentText } from '../../../grading/assignment-link.ts';
 import { isHandInFile } from '../../../grading/hand-in.ts';
 import { looksLikeSchedule } from '../../../lab/console/schedule-shape.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
+import { tellsStory } from '../../../lab/script-runs/is-script.ts';
 import { t } from '../../../language/translate.ts';
 import { readSchedule } from '../../../schedules/notation/read-schedule.ts';
 import { isPuzzleText } from '../../../puzzles/read-puzzle.ts';
@@ -61,6 +62,7 @@ function openerOf(text: string): Opener | null {
   if (isExperimentText(text)) return openExperimentText;
   if (isPuzzleText(text)) return openPuzzleText;
   if (/format["']?\s*:\s*["'“‘]?loom-rule\/|^rule:/m.test(text)) return openExercise;
+  if (tellsStory(text)) return openSceneText;
   return /^[ \t]*script:|"script"\s*:\s*\[/m.test(text) ? openSceneText : null;
 }
 

@@ -51,7 +51,7 @@ test.each(SCENES.map((scene) => [scene.id, scene] as const))(
         say,
         ...(ask?.options.flatMap(({ why }) => (why === undefined ? [] : [why])) ?? []),
       ];
-      const longReplies = replies.flatMap((reply) => tooLong({ head, lines: [text(reply)] }, i));
+      const longReplies = replies.flatMap((reply) => tooLong({ head, lines: [text(reply!)] }, i));
       if (ask === undefined) return longReplies;
       const options = ask.options.map((option) => ({ ...option, text: text(option.text) }));
       const question = {

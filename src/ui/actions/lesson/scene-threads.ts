@@ -186,6 +186,7 @@ export async function startThread(init: (thread: Thread) => SceneState): Promise
     referee: null,
     queue: Promise.resolve(),
   };
+  worker.onUnseen = (isUnseen) => void (thread.source.isHeld = isUnseen);
   thread.paused = init(thread);
   show(thread);
   return thread;

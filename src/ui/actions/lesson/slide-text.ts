@@ -80,7 +80,7 @@ export function slideTextOf(state: SceneState, chosen: string | null, live: Slid
   const current = scene.script[steps.length - 1];
   const picked = current?.ask?.options.find(({ id }) => id === answers[step.id]);
   const isWrong = picked !== undefined && picked.id !== step.answer && picked.why !== null;
-  const text = (isWrong ? picked.why : current?.say) ?? '';
+  const text = isWrong ? picked.why : step.texts.say;
   const stretches = markedText(sceneText(scene, text), step.bound);
   const feedback = answerFeedbackOf(state);
   return { head: stepWords(scene, step).title, feedback, lines: [render(text)], stretches };

@@ -131,7 +131,7 @@ function Briefing({ scene }: { scene: Scene }) {
   return (
     <p className="challenge-because">
       {step?.texts.title && <strong>{stepWords(scene, step).title} </strong>}
-      <MarkedText text={scene.script.at(-1)?.say ?? ''} bound={step?.bound ?? {}} />
+      <MarkedText text={step?.texts.say ?? ''} bound={step?.bound ?? {}} />
     </p>
   );
 }

@@ -117,7 +117,7 @@ function StepText(state: SceneState) {
       {state.moves.length > 0 && <BeforeTry />}
       {step?.texts.title && <Heading text={stepWords(scene, step).title ?? ''} />}
       <p className="lesson-say">
-        <MarkedText text={scriptStep?.say ?? ''} bound={step?.bound ?? {}} />
+        <MarkedText text={step?.texts.say ?? ''} bound={step?.bound ?? {}} />
         <NamedRule />
       </p>
       <TryIt />
@@ -147,7 +147,7 @@ function Question({ step, ask }: { step: SceneStep; ask: SceneQuestion }) {
       {premise !== null && (
         <p className="lesson-premise">
           {premise.texts.title && <strong>{render(premise.texts.title)} </strong>}
-          <MarkedText text={scene?.script[steps.length - 1]?.say ?? ''} bound={premise.bound} />
+          <MarkedText text={premise.texts.say} bound={premise.bound} />
         </p>
       )}
       <Heading text={render(ask.question)} />
@@ -231,7 +231,7 @@ function Answer({ state, ask }: { readonly state: SceneState; readonly ask: Scen
   const title = render(step.texts.title ?? '');
   const needsRightPrefix = isRight && !/^(?:yes|no)\b/i.test(mainText(step.texts.title ?? ''));
   const feedback = needsRightPrefix ? null : answerFeedbackOf(state);
-  const reply = (isRight ? null : picked?.why) ?? state.scene?.script[state.steps.length - 1]?.say;
+  const reply = (isRight ? null : picked?.why) ?? step.texts.say;
   const chosenOption = chosenAlternative(state);
   const offer = chosenOption ?? ask.options.find(({ world }) => world !== null);
   return (
@@ -301,7 +301,7 @@ function AlternativeRun({ scene, steps, world }: SceneState) {
     <>
       <Heading text={render(step.texts.title ?? '')} />
       <p className="lesson-say">
-        <MarkedText text={option?.world?.script.at(-1)?.say ?? ''} bound={step.bound} />
+        <MarkedText text={step.texts.say} bound={step.bound} />
       </p>
       {link !== null && ask?.rule && <BrokenPrinciple text={render(ask.rule)} link={link} />}
       <BigButton isPrimary hasArrow onClick={nextStep}>
@@ -341,14 +341,18 @@ function Exploring({ at, asking }: { at: number; asking: boolean }) {
 }
 
 function Failed({ failure, steps }: { failure: StepFailed; steps: readonly StepDone[] }) {
-  const { id, place, text, reason, values } = failure;
+  const { id, line, place, text, reason, values } = failure;
+  const inLesson =
+    id === null
+      ? sentence('It could not start: {place} is <code>{text}</code>.', { place, text })
+      : sentence('Step {id} failed: {place} is <code>{text}</code>.', { id, place, text });
   return (
     <>
       <h2 className="lesson-head">{t('This lesson cannot go on.')}</h2>
       <p className="lesson-say">
-        {id === null
-          ? sentence('It could not start: {place} is <code>{text}</code>.', { place, text })
-          : sentence('Step {id} failed: {place} is <code>{text}</code>.', { id, place, text })}{' '}
+        {line === undefined
+          ? inLesson
+          : sentence('Line {line} of the script failed: <code>{text}</code>.', { line, text })}{' '}
         {capital(reason)}
       </p>
       {values.map((part) => (

@@ -45,7 +45,7 @@ export class WorldSource {
   history = 0;
   /** The present world, even while the past is shown. */
   live = newWorld();
-  /** Set while a lesson is replayed toward a step. Views then keep their models, because the world is in mid-replay. */
+  /** Set while a lesson is replayed toward a step, or runs hidden lines. Views then keep their models. */
   isHeld = false;
   readonly lookBack: LookBack;
   #list: EventList | null = null;

@@ -16,7 +16,7 @@ import {
   type ViewName,
 } from '../../../projections/pictures/views/names.ts';
 import { routeNow, useRoute } from '../../navigation/navigate.ts';
-import { pictureShown, useScene } from '../lesson/scene-store.ts';
+import { pictureShown, stepShown, useScene } from '../lesson/scene-store.ts';
 import { type Live, usePacedModel, useShown } from '../cluster/live.ts';
 import { regionShown } from '../cluster/world-queries.ts';
 import { demoViewOf, useViewer } from '../selection/viewer-store.ts';
@@ -40,9 +40,11 @@ function pinsOf(
   pinned: readonly Bytes[],
   scene: Scene | null,
   picture: Picture | null,
+  stepKeys: readonly string[] | undefined,
 ): readonly Bytes[] {
   if (scene === null) return pinned;
-  return resolveView(picture).pins === 'given' ? scene.cluster.accounts.map(bytesOf) : NONE;
+  const keys = stepKeys ?? scene.cluster.accounts;
+  return resolveView(picture).pins === 'given' ? keys.map(bytesOf) : NONE;
 }
 
 /** Returns the bank's accounts: the keys that the user has pinned, or the scene's accounts while a scene is open. */
@@ -50,12 +52,16 @@ export function usePins(): readonly Bytes[] {
   const pinned = useViewer((viewer) => viewer.pinned);
   const scene = useScene((state) => state.scene);
   const picture = useScene(pictureShown);
-  return useMemo(() => pinsOf(pinned, scene, picture), [scene, pinned, picture]);
+  const keys = useScene((state) => stepShown(state)?.keys);
+  return useMemo(() => pinsOf(pinned, scene, picture, keys), [scene, pinned, picture, keys]);
 }
 
 /** Like `usePins`, but for event handlers. */
-export const pinsNow = (): readonly Bytes[] =>
-  pinsOf(useViewer.getState().pinned, useScene.getState().scene, pictureShown(useScene.getState()));
+export function pinsNow(): readonly Bytes[] {
+  const state = useScene.getState();
+  const { pinned } = useViewer.getState();
+  return pinsOf(pinned, state.scene, pictureShown(state), stepShown(state)?.keys);
+}
 
 interface ViewFacts {
   readonly chosen: ViewName | null;

@@ -1,0 +1,6 @@
+// Puts a script's line number before a problem.
+
+import { t } from '../../language/translate.ts';
+
+export const inLine = (number: number, problem: string): string =>
+  t('Line {number}: {problem}', { number, problem });
