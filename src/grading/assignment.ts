@@ -168,6 +168,10 @@ export const pointsWords = (assignment: Assignment, task: Task): string | null =
 export const questionCount = ({ script }: Scene): number =>
   script.filter(({ ask }) => ask !== null).length;
 
+/** Whether the task is a lesson without questions, such as a story. It is done once it has been played to its end. */
+export const isOnlyPlayed = (task: Task): boolean =>
+  task.kind === 'lesson' && questionCount(task.scene) === 0;
+
 /** Wraps a scene as a task. A scene without goals, such as a case study, is graded as a lesson. */
 export function sceneTask(scene: Scene, isOwn: boolean): ChallengeTask | LessonTask {
   const { id } = scene;
@@ -447,12 +451,6 @@ function readSceneTask(source: unknown, library: Library, open: OpenFile): TaskR
     : readCustomScene(source, library, open);
   if (!read.ok) return read;
   const { scene } = read;
-  if (scene.challenge === null && questionCount(scene) === 0)
-    return refuse(
-      t('{scene} has neither a question nor a challenge, so it cannot be graded.', {
-        scene: scene.id,
-      }),
-    );
   return { ok: true, task: builtIn ? builtInTask(scene, library) : sceneTask(scene, true) };
 }
 

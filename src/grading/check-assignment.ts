@@ -67,7 +67,10 @@ export async function checkSceneTask(
   if (wrong.length > 0) return wrong;
   if (task.kind === 'lesson') {
     const count = questionCount(task.scene);
-    const says = t('{count, plural, one {# question} other {# questions}}', { count });
+    const says =
+      count === 0
+        ? t('no questions, so it counts once it is played to the end')
+        : t('{count, plural, one {# question} other {# questions}}', { count });
     return [{ ok: true, says }, ...found.filter(({ isAdvice }) => isAdvice)];
   }
   if (task.seed === 'fixed') return [{ ok: true, says: t('every student gets the same seed') }];

@@ -88,7 +88,9 @@ export function diagnosisLabel(diagnosis: Diagnosis, shorten: Shorten): string {
     case 'rule':
       return RULE_WORDS[diagnosis.verdict](diagnosis.tries);
     case 'lesson':
-      return t('{right} of {all} right', { right: diagnosis.right, all: diagnosis.questions });
+      return diagnosis.questions === 0
+        ? t('played to the end')
+        : t('{right} of {all} right', { right: diagnosis.right, all: diagnosis.questions });
     case 'experiment':
       return EXPERIMENT_WORDS[diagnosis.verdict]();
     case 'puzzle':
@@ -243,7 +245,8 @@ function attemptWords({ scene, attempt }: RunDiagnosis): string | null {
 /** Formats the goals met, correct answers or puzzle parts solved, as in `2 of 3`. Empty for any other diagnosis. */
 export function goalWords(diagnosis: Diagnosis): string {
   const fraction = (met: number, all: number): string => t('{met} of {all}', { met, all });
-  if (diagnosis.kind === 'lesson') return fraction(diagnosis.right, diagnosis.questions);
+  if (diagnosis.kind === 'lesson' && diagnosis.questions > 0)
+    return fraction(diagnosis.right, diagnosis.questions);
   if (diagnosis.kind === 'experiment') return fraction(Number(diagnosis.verdict === 'right'), 1);
   if (diagnosis.kind === 'puzzle') return fraction(halvesSolved(diagnosis), HALVES);
   if (!isRun(diagnosis)) return '';

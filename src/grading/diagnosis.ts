@@ -189,7 +189,8 @@ export function statusWithoutDoubt(diagnosis: TaskResult): GradeStatus {
 
 /** Returns the credit earned, from 0 to 1. Only lessons and puzzles earn partial credit. */
 export function creditOf(diagnosis: Diagnosis): number {
-  if (diagnosis.kind === 'lesson') return diagnosis.credited / diagnosis.questions;
+  if (diagnosis.kind === 'lesson' && diagnosis.questions > 0)
+    return diagnosis.credited / diagnosis.questions;
   if (diagnosis.kind === 'puzzle') return halvesSolved(diagnosis) / HALVES;
   return Number(gradeStatusOf(diagnosis) === 'solved');
 }

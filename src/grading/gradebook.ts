@@ -247,7 +247,8 @@ function contentOf(diagnosis: Diagnosis | undefined): string | null {
   if (diagnosis?.kind === 'rule') return diagnosis.text;
   if (diagnosis?.kind === 'experiment') return canonicalJson([diagnosis.guess, diagnosis.answer]);
   if (diagnosis?.kind === 'puzzle') return canonicalJson([diagnosis.order, diagnosis.fix]);
-  return diagnosis?.kind === 'lesson' ? canonicalJson(diagnosis.answers) : null;
+  const hasAnswers = diagnosis?.kind === 'lesson' && diagnosis.questions > 0;
+  return hasAnswers ? canonicalJson(diagnosis.answers) : null;
 }
 
 /** A language-independent key for detecting duplicate notes. */

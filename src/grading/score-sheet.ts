@@ -63,6 +63,7 @@ export function fittedSheet(assignment: Assignment, sheet: ScoreSheet): ScoreShe
     const saved = work.tasks[keyOf(task)];
     if (task.kind !== 'lesson' || task.answers === 'hidden' || saved?.kind !== 'lesson') continue;
     const questions = questionsSoFar(task, []);
+    if (questions.length === 0) continue;
     standings[keyOf(task)] = [
       creditedAnswers(assignment, task, questions, saved.answers),
       questions.length,

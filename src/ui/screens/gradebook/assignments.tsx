@@ -21,7 +21,7 @@ import {
   POINTS_MAX,
   pointsOf,
   puzzleTask,
-  questionCount,
+  isOnlyPlayed,
   revisionNumber,
   sceneTask,
   storageNameOf,
@@ -314,7 +314,7 @@ function useAvailableTasks(known: readonly Task[]): Task[] {
     ...puzzles.map(({ value }) => puzzleTask(value.puzzle, true)),
     ...ITEMS.flatMap((place) => taskAt(place) ?? []),
     ...known,
-  ].filter((task) => task.kind !== 'lesson' || questionCount(task.scene) > 0);
+  ].filter((task) => isCustomTask(task) || !isOnlyPlayed(task));
   return [...new Map(offered.map((task) => [keyOf(task), task])).values()].toSorted(
     (a, b) => Number(isCustomTask(b)) - Number(isCustomTask(a)),
   );
@@ -403,7 +403,7 @@ function Choices({ task, found, put }: ChoicesProps) {
           {t('A fixed seed for everybody')}
         </Checkbox>
       )}
-      {'answers' in task && task.isOwn && (
+      {'answers' in task && task.isOwn && !isOnlyPlayed(task) && (
         <Checkbox
           checked={task.answers === 'shown'}
           onChange={(checked) => put({ ...task, answers: checked ? 'shown' : 'hidden' })}

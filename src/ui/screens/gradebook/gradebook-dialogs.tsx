@@ -2,7 +2,7 @@
 // class's answers to a task.
 
 import { t } from '../../../language/translate.ts';
-import { keyOf } from '../../../grading/assignment.ts';
+import { isOnlyPlayed, keyOf } from '../../../grading/assignment.ts';
 import { rowNoteWords, reviewWords } from '../../../grading/review-notes.ts';
 import { noteWords } from '../../../grading/diagnosis-words.ts';
 import { locationWords } from '../../../grading/files/location.ts';
@@ -176,6 +176,7 @@ function ClassAnswers({ book, task }: { book: Gradebook; task: TalliedTask }) {
       </>
     );
   }
+  if (isOnlyPlayed(task)) return <p>{t('This lesson has no questions.')}</p>;
   const questions =
     task.kind === 'experiment' ? [questionOf(task)] : played && wordedQuestions(task.scene, played);
   if (questions === undefined) return <p>{t('The answers appear once hand-ins are checked.')}</p>;

@@ -6,7 +6,6 @@ import {
   keyOf,
   pointsOf,
   puzzleTask,
-  questionCount,
   revisionNumber,
   sceneTask,
   type Assignment,
@@ -32,7 +31,7 @@ import { asksAnotherQuestion } from './changed-questions.ts';
 export interface ChangedTask {
   /** The assignment's copy. */
   readonly task: Task;
-  /** Null if the current version cannot be assigned, because it has a mistake or nothing to grade. */
+  /** Null if the current version cannot be assigned, because it has a mistake. */
   readonly current: Task | null;
 }
 
@@ -58,8 +57,7 @@ function currentVersionOf(task: Task): Task | null | undefined {
   if (scene === null) return null;
   if (isSameScene(scene, task.scene) || lacksSolution(scene) || hidesAnswers(scene))
     return undefined;
-  const isGraded = scene.challenge !== null || questionCount(scene) > 0;
-  return isGraded && !hasMistake(lesson) ? sceneTask(scene, true) : null;
+  return hasMistake(lesson) ? null : sceneTask(scene, true);
 }
 
 export function useChangedTasks({ tasks }: Assignment): ChangedTask[] {

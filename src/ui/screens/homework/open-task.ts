@@ -10,6 +10,7 @@ import { blocksOf } from '../../../grading/blocks.ts';
 import { revisionOf } from '../../../grading/challenge-revision.ts';
 import {
   answerKeysFor,
+  isOnlyPlayed,
   keyOf,
   questionCount,
   type Assignment,
@@ -214,6 +215,8 @@ function watchLesson(assignment: Assignment, task: LessonTask): () => void {
     const work = withAnswers(saved, given, scene, answerKeys);
     const { answers } = work;
     const { length: answered } = Object.keys(answers);
+    if (isOnlyPlayed(task) && steps.length === scene.script.length)
+      return saveWork(task, work, [1, 1]);
     if (answered === 0) return;
     // Work that was begun on an older revision of the lesson is graded by that revision's answer key.
     const olderAnswerKey = earlierKeyOf(work, scene, answerKeys);

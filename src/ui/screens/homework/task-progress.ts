@@ -1,6 +1,12 @@
 // Computes a student's progress on each task and block of an assignment, and which task comes next.
 
-import { keyOf, questionCount, type Assignment, type Task } from '../../../grading/assignment.ts';
+import {
+  isOnlyPlayed,
+  keyOf,
+  questionCount,
+  type Assignment,
+  type Task,
+} from '../../../grading/assignment.ts';
 import type { TaskBlock } from '../../../grading/blocks.ts';
 import { responseIn } from '../../../grading/experiment-work.ts';
 import { isPrediction } from '../../../grading/lesson-credit.ts';
@@ -16,7 +22,9 @@ export function freePredictions({ predictions }: Assignment, task: Task): string
 }
 
 export const isAllFree = (assignment: Assignment, task: Task): boolean =>
-  task.kind === 'lesson' && freePredictions(assignment, task).length === questionCount(task.scene);
+  task.kind === 'lesson' &&
+  !isOnlyPlayed(task) &&
+  freePredictions(assignment, task).length === questionCount(task.scene);
 
 function answeredIn(task: Task, sheet: ScoreSheet): number {
   const work = sheet.work.tasks[keyOf(task)];
@@ -46,6 +54,8 @@ export function taskProgressWords(
   sheet: ScoreSheet | null,
 ): string {
   const progress = sheet?.standings[keyOf(task)];
+  if (isOnlyPlayed(task))
+    return isSolved(progress) ? t('Done (context: a task)') : t('Not played to the end yet');
   // Avoid “Not started” for a lesson, because the student may have read it without answering anything.
   if (sheet === null || progress === undefined)
     return task.kind === 'lesson' ? t('Not answered yet') : t('Not started');
