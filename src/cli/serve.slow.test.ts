@@ -46,6 +46,20 @@ beforeEach(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
+test('serve gives a script its addresses and its embed code, and serves it as it is edited', async () => {
+  write('我的 story.loom', 'title A <b>"story"\nsay One.');
+  await serve(['127.0.0.1', '0', join(folder, '我的 story.loom')]);
+  const link = new URL(/a lesson at +(\S+)/.exec(out)?.[1] ?? '');
+  expect(out).toContain(`?embed&amp;${link.search.slice(1)}"`);
+  expect(out).toContain('title="Loom: A &#60;b&#62;&#34;story&#34;"');
+  write('我的 story.loom', 'say Two.');
+  const file = new URL(link.searchParams.get('scene') ?? '', link);
+  expect(await (await fetch(file)).text()).toBe('say Two.');
+
+  write('wrong.loom', 'say One.\nkill s9');
+  await expect(serve([join(folder, 'wrong.loom')])).rejects.toThrow('Line 2: There is no store s9');
+});
+
 test('serve prints an address that serves the page with compression', async () => {
   await serve(['127.0.0.1', '0']);
   expect(out).toContain('run: loom serve 0.0.0.0');

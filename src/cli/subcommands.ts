@@ -35,7 +35,12 @@ export interface Subcommand {
 }
 
 export const SUBCOMMANDS: readonly Subcommand[] = [
-  { name: 'serve', summary: 'Serves the page.', usage: SERVE_USAGE, main: serve },
+  {
+    name: 'serve',
+    summary: 'Serves the page, and your script as a lesson, a talk and a live figure.',
+    usage: SERVE_USAGE,
+    main: serve,
+  },
   {
     name: 'site',
     summary: 'Copies the page to a folder for any web server, or writes it as one file.',
@@ -76,7 +81,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   },
   {
     name: 'scene',
-    summary: 'Plays a built-in scene or a YAML file step by step, or prints it as YAML.',
+    summary: 'Plays a script or a lesson step by step, or prints it as YAML.',
     usage: `loom scene NAME|FILE [--json|--yaml] [--save FILE]
 
   --json       prints the scene as canonical JSON instead
@@ -86,7 +91,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   },
   {
     name: 'check',
-    summary: 'Checks the steps, questions and challenge of a scene.',
+    summary: 'Checks a script, or the steps, questions and challenge of a lesson.',
     usage: `loom check NAME|FILE…
 
   Every step must succeed, every question must have an answer, and the challenge’s solutions must
@@ -176,7 +181,7 @@ loom grade ASSIGNMENT FOLDER [--roster FILE] [--out FILE] [--give FILE=STUDENT] 
   },
   {
     name: 'film',
-    summary: 'Records a scripted demo as a video.',
+    summary: 'Records a script, a lesson or a demo as a video.',
     usage: FILM_USAGE,
     main: makeFilm,
   },

@@ -27,7 +27,7 @@ export interface Served extends Addresses {
 interface Extras {
   /** Called first for each request. Returns true if it handled the request. */
   readonly answers: (request: IncomingMessage, response: ServerResponse) => boolean;
-  readonly upgrade: (request: IncomingMessage, stream: Duplex, head: Buffer) => void;
+  readonly upgrade?: (request: IncomingMessage, stream: Duplex, head: Buffer) => void;
 }
 
 const EMBED = /^\/(?:index\.html)?\?(?:.*&)?embed(?:&|$)/;
@@ -52,7 +52,7 @@ export async function serveFolder(
       request.url = '/embed.html';
     compress(request, response, () => files(request, response));
   });
-  if (extras !== undefined) server.on('upgrade', extras.upgrade);
+  if (extras?.upgrade !== undefined) server.on('upgrade', extras.upgrade);
   await once(server.listen(port, host), 'listening');
   const bound = server.address() as AddressInfo;
   const { local, network } = addressesOf(host, bound);

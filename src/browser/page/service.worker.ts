@@ -17,7 +17,7 @@ const TIMEOUT_MS = 4000;
 const ASSET = /^assets\/[\w.-]+-[\w-]{8}\.(?:js|css|webp|woff2|html|json)$/;
 /** Matches translation files, which are downloaded only for users of their language. (scripts/languages.mjs) */
 const LANGUAGE = /^assets\/([\w-]+)\.language-/;
-const LESSON = /\.(?:ya?ml|json)$/;
+const LESSON = /\.(?:ya?ml|json|loom)$/;
 /** Servers may send a `Vary` header, but these files are the same for every request. */
 const IGNORE_VARY = { ignoreVary: true };
 

@@ -2,9 +2,10 @@
 
 import { decodeHTMLStrict } from 'entities/decode';
 import { expect, test, vi } from 'vitest';
+import { embedCode } from '../../browser/page/embed-code.ts';
 import { examplesOf } from '../../testing/manual.ts';
 import { useCopyDialog } from './clipboard.ts';
-import { copyEmbedCode, embedCode } from './embed-code.ts';
+import { copyEmbedCode } from './embed-code.ts';
 
 const HOST = 'https://example.org/loom/';
 
