@@ -68,7 +68,7 @@ const DISPLAY_ONLY =
 
 /** The right names for fields that beginners often guess, where the two are too different for typo detection. */
 const COMMON_GUESSES = new Map(
-  Object.entries({ steps: 'script', wait: 'until', run: 'do', commands: 'do' }),
+  Object.entries({ steps: 'script', wait: 'until', run: 'do', commands: 'do', text: 'say' }),
 );
 
 const PLACEHOLDER_PREFIX = 'unnamed-by-loom-';

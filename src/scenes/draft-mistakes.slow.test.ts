@@ -133,6 +133,16 @@ test.each(DRAFTS)('the seven mistakes of draft %# are reported together', async 
   );
 });
 
+test('the mistakes of a lesson in the newest format are reported together too', async () => {
+  const text = draftWith(DRAFTS[0]!).replace('loom/1', 'loom/2');
+  expect(await reportsOn(text)).toHaveLength(7);
+});
+
+test('a script’s mistake is reported as it is, even if a sentence looks like YAML', async () => {
+  const text = 'say Two steps: a kill, and a read.\nkill s9';
+  expect(await reportsOn(text)).toEqual([expect.stringMatching(/^Line 2: There is no store s9/)]);
+});
+
 test.each([
   [/Line 6,.*under a line `cluster:`/, LESSON.replace(/cluster.*/, 'stores: 5\nclients: 2')],
   [/Line 22,.*under a line `ask:`/, LESSON.replaceAll(/ {2}(?=question|options|answer)/g, '')],

@@ -2,12 +2,13 @@
 
 import { isMap } from 'yaml';
 import { normalizeLines } from '../lab/files/decode.ts';
+import { isScriptText } from '../lab/script-runs/is-script.ts';
 import { straightened } from '../lab/syntax/curly-quotes.ts';
 import { t } from '../language/translate.ts';
 import { cutsIn } from './cut-text.ts';
 import { DraftFields } from './draft-fields.ts';
 import { repairSyntax } from './draft-syntax.ts';
-import type { Scene } from './scene-format.ts';
+import { SCENE_FORMATS, type Scene } from './scene-format.ts';
 import { aliasIn, SCENE_LENGTH_MAX, parseScene } from './scene-yaml.ts';
 import { typosOf } from './scene-typos.ts';
 import { placedWords, withPlainSpaces, type YamlLineProblem, type YamlRead } from './yaml-text.ts';
@@ -29,8 +30,9 @@ export function examineDraft(
   const { reason, mistake = { line: 1, message: reason } } = refused;
   const first = { ...mistake, reason };
   const text = withPlainSpaces(normalizeLines(saved));
-  const isOtherFormat = /^\W*format\W+loom(?:-[a-z]|\/(?!1\b)\d)/m.test(text);
-  const isLesson = /\b(?:script|steps)"?:/i.test(text) && !isOtherFormat;
+  const format = /^\W*format\W+(loom(?:-[a-z]|\/\d+))/m.exec(text)?.[1];
+  const isOtherFormat = format !== undefined && !SCENE_FORMATS.some((each) => each === format);
+  const isLesson = /\b(?:script|steps)"?:/i.test(text) && !isOtherFormat && !isScriptText(text);
   if (refused.mistake === undefined || !isLesson) return { mistakes: [first], intact: null };
   const asTyped = examine(text);
   // Straighten curly quotes in the failing lines and retry, as the real parser does, so that they are not reported.

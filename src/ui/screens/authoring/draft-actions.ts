@@ -7,6 +7,7 @@ import { stepAt } from '../../../scenes/draft-steps.ts';
 import { addSuggestion } from '../../../scenes/questions/add-suggestion.ts';
 import type { QuestionSuggestion } from '../../../scenes/questions/suggest-questions.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
+import { extensionFor, storyStepAt, yamlOfStory } from '../../../scenes/story/story-text.ts';
 import { openScene, playScene } from '../../actions/lesson/scene-player.ts';
 import { startPresenting } from '../../actions/lesson/presentation.ts';
 import { download } from '../../actions/report-and-save.ts';
@@ -23,8 +24,10 @@ import { checkNow, mistakesOf, type DraftStatus } from './draft-status.ts';
 
 export const draftStatusOf = (view: EditorView): DraftStatus => checkNow(view.state.doc.toString());
 
-export const stepAtCursor = ({ state }: EditorView): number =>
-  stepAt(state.doc.toString(), state.selection.main.head);
+export function stepAtCursor({ state: { doc, selection } }: EditorView): number {
+  const { head } = selection.main;
+  return storyStepAt(doc.toString(), doc.lineAt(head).number) ?? stepAt(doc.toString(), head);
+}
 
 const centered = (at: number) => ({
   selection: { anchor: at },
@@ -69,6 +72,14 @@ export function playToCursor(view: EditorView): void {
 /** Adds a question to the step at `index` as a single undoable edit, and shows it in the preview. */
 export function addQuestion(view: EditorView, index: number, suggestion: QuestionSuggestion): void {
   const earlierSteps = draftStatusOf(view).scene?.script.slice(0, index) ?? [];
+  const yaml = yamlOfStory(view.state.doc.toString());
+  if (yaml !== null) {
+    view.dispatch({
+      changes: { from: 0, to: view.state.doc.length, insert: yaml },
+      annotations: isolateHistory.of('full'),
+    });
+    notify(t('A script cannot ask, so it is now a lesson in YAML. Undo brings the script back.'));
+  }
   const changes = addSuggestion(view.state.doc.toString(), index, suggestion);
   if (changes === null)
     return notify(
@@ -111,7 +122,7 @@ export function save(view: EditorView): void {
   const text = view.state.doc.toString();
   keepLesson(text);
   keepId();
-  download(text, `${idIn(text) ?? NO_ID}.yaml`);
+  download(text, `${idIn(text) ?? NO_ID}.${extensionFor(text)}`);
   const status = draftStatusOf(view);
   if (status.scene === null || mistakesOf(status).length > 0)
     return notify(t('This lesson has a mistake. Fix it before you give it to a class.'));

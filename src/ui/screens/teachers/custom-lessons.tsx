@@ -25,6 +25,7 @@ import {
   useCustomScenes,
 } from '../../state/library/custom-scenes.ts';
 import type { CustomLesson } from '../../state/library/stored-scenes.ts';
+import { extensionFor } from '../../../scenes/story/story-text.ts';
 import { download } from '../../actions/report-and-save.ts';
 import { openScene } from '../../actions/lesson/scene-player.ts';
 import { sceneAddress } from '../../actions/lesson/scene-address.ts';
@@ -143,7 +144,7 @@ function CustomLessonRow({ lesson, say }: { lesson: CustomLesson; say: ShowFeedb
       <RowButtons
         title={title}
         copyLink={scene === null || hasMistake(lesson) ? undefined : copyLink(scene)}
-        save={() => download(text, `${lesson.sharedId ?? id}.yaml`)}
+        save={() => download(text, `${lesson.sharedId ?? id}.${extensionFor(text)}`)}
         remove={() => say(removedWords(title), removeScene(id))}
       />
     </li>

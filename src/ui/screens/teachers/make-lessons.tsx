@@ -18,7 +18,7 @@ export function MakeLessons({ say }: { readonly say: ShowFeedback }) {
   const showError = (name: string, reason: string): void =>
     say(t('Loom could not open {name}. {reason}', { name, reason }));
   const openFile = async () => {
-    const file = await askForFile('.yaml,.yml,.json,.txt', showError);
+    const file = await askForFile('.yaml,.yml,.json,.loom,.txt', showError);
     if (file === null) return;
     const opened = await openLesson(file.text);
     if (!opened.ok) showError(file.name, opened.reason);

@@ -39,7 +39,7 @@ export const idIn = (text: string): string | undefined =>
 
 /** The title of a text that cannot be parsed. */
 export const titleIn = (text: string): string | undefined =>
-  /^title: *["']?(.+?)["']? *$/m.exec(text)?.[1]?.slice(0, 80);
+  /^title[: ] *["']?(.+?)["']? *$/m.exec(text)?.[1]?.slice(0, 80);
 
 export const withId = (scene: Scene, id: string): Scene =>
   scene.id === id ? scene : { ...scene, id };
