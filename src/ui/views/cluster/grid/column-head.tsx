@@ -76,7 +76,9 @@ export function numberIn(range: Pick<DrawnRange, 'region'>, { size, width }: Car
   if (size === 'stripe') return '';
   // Discs get the bare number, because the word would fit above only those with a short one.
   const ids = idWordings(range).slice(size === 'disc' ? 1 : 0);
-  return ids.find((it) => textWidth(it, 12) <= width) ?? '';
+  // These are the sizes of `.column-number` in grid.css.
+  const fontSize = size === 'line' || size === 'stacked' ? 14 : 12;
+  return ids.find((it) => textWidth(it, fontSize) <= width) ?? '';
 }
 
 /** The small line above a column's keys, by which a reader finds the Region that a sentence names. */
