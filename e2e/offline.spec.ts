@@ -1,8 +1,9 @@
 // Tests going offline after the first visit. Lessons keep working, and so does a reload if the browser caches the page.
 
 import { expect, freshTest as test, type Page } from './support/test.ts';
+import { answers, type } from './support/gestures.ts';
 import { expectPictureInHelp } from './support/help.ts';
-import { waitForPhase } from './support/live-page.ts';
+import { run, waitForPhase } from './support/live-page.ts';
 import { openCourse } from './support/road.ts';
 
 test.use({ storageState: { cookies: [], origins: [] }, serviceWorkers: 'allow' });
@@ -33,6 +34,19 @@ test('after one visit, lessons work offline, even after a reload', async ({ page
   await page.reload();
   await playLesson(page);
   await expectPictureInHelp(page);
+});
+
+test('after one visit, the console explains an operation offline', async ({ page, context }) => {
+  await page.goto('/');
+  await expectInHelp(page, /without a network, also when you load the page again\.$/);
+  await context.setOffline(true);
+  await page.goto('/?bench');
+  await waitForPhase(page, 'running');
+  await page.evaluate(() => window.lab.stop());
+  const op = await run(page, 'put ann 1');
+  await run(page, 'wait 10s');
+  await type(page, `why op ${op}`);
+  await expect(answers(page).locator('.why-lead')).toBeVisible();
 });
 
 test('if the browser cannot cache pages, lessons work offline until a reload', async ({
