@@ -30,3 +30,12 @@ test('`api` reaches a cluster’s address, and is refused for a lesson', () => {
   expect(() => open('?api=txn')).toThrow('Keep only one');
   expect(() => open('?scene=elect')).toThrow('Write `api` in its file');
 });
+
+test('a plus sign survives in a schedule and in a caption', () => {
+  const valueOf = (name: string, typed: string) =>
+    demoUrlOf('http://localhost/', `?${name}=${typed}`, true).searchParams.get(name);
+  for (const typed of ['r1(x) w1(x=x+10)', 'r1(x)+w1(x=x+10)', 'r1%28x%29+w1%28x%3Dx%2B10%29'])
+    expect(valueOf('schedule', typed)).toBe('r1(x) w1(x=x+10)');
+  expect(valueOf('say', 'Is 1+1 two?')).toBe('Is 1+1 two?');
+  expect(() => valueOf('schedule', "w1(x='a+b')")).toThrow('%2B');
+});

@@ -3,6 +3,8 @@
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { Page } from 'playwright';
+import { typedWithPlus, withPlusSigns } from '../base/query.ts';
+import { readTypedAddress } from '../schedules/notation/typed-address.ts';
 
 export interface AddressOptions {
   /** The engine version. Defaults to the newest, or to a lesson's own. */
@@ -27,7 +29,8 @@ export function demoUrlOf(
     lang: searchParams.get('lang') ?? 'en',
     // Pin the seed, or the page would pick a random one for each recording.
     ...(exact && { seed: searchParams.get('seed') ?? '1' }),
-    ...Object.fromEntries(new URLSearchParams(search)),
+    ...Object.fromEntries(new URLSearchParams(withPlusSigns(search))),
+    ...typedSchedule(search),
   };
   for (const [name, value] of Object.entries(all)) searchParams.set(name, value);
   if (exact && searchParams.has('playground'))
@@ -47,6 +50,15 @@ export function demoUrlOf(
   if (searchParams.has('api') && searchParams.has('scene'))
     throw new Error('A lesson chooses its own kind of keys. Write `api` in its file.');
   return address;
+}
+
+/** Decides now what each `+` of a schedule means, because the URL's encoding would make them all spaces. */
+function typedSchedule(search: string): { readonly schedule?: string } {
+  const typed = typedWithPlus(search, 'schedule');
+  if (typed === undefined) return {};
+  const read = readTypedAddress(typed);
+  if (!read.ok) throw new Error(read.reason);
+  return { schedule: read.text };
 }
 
 /** If `scene` names a file that the server lacks, serves it from `folder` or the working directory, and updates the URL. */

@@ -88,3 +88,20 @@ test('the crashes keep the mode of the dead client, and are offered only until t
   await page.run('c2: try step commit', 'c2: try step write bob 5');
   expect(page.has('Try a crash at every step')).toBe(false);
 });
+
+test.each(['r1(x) w1(x=x+10) c1', 'r1(x)+w1(x=x+10)+c1', 'r1%28x%29+w1%28x%3Dx%2B10%29+c1'])(
+  'the plus sign of ?schedule=%s survives a rewritten address and a reload',
+  async (typed) => {
+    const page = await openPage(`?schedule=${typed}`);
+    expect(page.text()).toMatch(/x ?\+ ?10/);
+    await page.click('Help');
+    expect(page.window.location.search).toContain('help');
+    expect((await reload(page)).text()).toMatch(/x ?\+ ?10/);
+  },
+);
+
+test('a + that could be a space or a plus sign is not guessed', async () => {
+  const page = await openPage("?schedule=w1(x='a+b')");
+  expect(page.text()).toContain('%2B for a plus sign');
+  expect((await reload(page)).text()).toContain('%2B for a plus sign');
+});

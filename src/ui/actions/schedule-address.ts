@@ -20,6 +20,7 @@ import { MODES } from '../../sim/mark.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { navigate, pageSearch, replaceRoute, useNavigation } from '../navigation/navigate.ts';
 import type { RouteTo } from '../navigation/route.ts';
+import { readTypedAddress } from '../../schedules/notation/typed-address.ts';
 
 export type ScheduleRoute = RouteTo<'schedule'>;
 
@@ -35,7 +36,7 @@ function pageEdition(): number {
 }
 
 /** Reads the schedule's unvalidated text and mode from the route. An empty source means the first example. */
-export function writtenAt({ source, mode: requested }: ScheduleRoute): Read<WrittenPlan> {
+export function writtenAt({ source, typed, mode: requested }: ScheduleRoute): Read<WrittenPlan> {
   const mode = MODES.find((each) => each === requested);
   if (requested !== undefined && mode === undefined)
     return refuse(
@@ -46,17 +47,21 @@ export function writtenAt({ source, mode: requested }: ScheduleRoute): Read<Writ
     return read.ok && mode !== undefined ? { ...read, mode } : read;
   }
   const example = source === '' ? SCHEDULE_EXAMPLES[0] : exampleNamed(source);
-  const text = source === BLANK ? '' : (example?.text ?? source);
+  const decoded = typed === undefined ? null : readTypedAddress(typed);
+  if (decoded?.ok === false) return decoded;
+  const text = source === BLANK ? '' : (example?.text ?? decoded?.text ?? source);
   return { ok: true, text, mode: mode ?? 'optimistic', edition: pageEdition() };
 }
 
 /** Returns the route fields for a schedule. An unmodified example is referred to by name, to keep the URL short. */
-export function placeOfSchedule(written: WrittenPlan): Pick<ScheduleRoute, 'source' | 'mode'> {
+export function placeOfSchedule(
+  written: WrittenPlan,
+): Pick<ScheduleRoute, 'source' | 'typed' | 'mode'> {
   const { text, mode, edition, without, path } = written;
   const name = text === '' ? BLANK : SCHEDULE_EXAMPLES.find((each) => each.text === text)?.id;
   return name === undefined || (without ?? path) !== undefined || edition !== pageEdition()
-    ? { source: scheduleFragment(written), mode: undefined }
-    : { source: name, mode: mode === 'optimistic' ? undefined : mode };
+    ? { source: scheduleFragment(written), typed: undefined, mode: undefined }
+    : { source: name, typed: undefined, mode: mode === 'optimistic' ? undefined : mode };
 }
 
 /** Opens a schedule from another screen. */

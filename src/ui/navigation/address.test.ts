@@ -149,3 +149,13 @@ test('printing and parsing the route of any address gives the same route', async
     { seed: 1, numRuns: 400 },
   );
 });
+
+test('a + is a plus sign in a value whose spaces are typed', () => {
+  expect(parseRoute('?scene=elect&say=Is%201+1%20two?')).toHaveProperty('place.say', 'Is 1+1 two?');
+  expect(parseRoute('?rule=vote&answer=term+1%20>%202')).toHaveProperty('answer', 'term+1 > 2');
+});
+
+test('a typed schedule is written back as it was typed', () => {
+  const address = '?schedule=r1(x)+w1(x=x+10)&mode=none&present';
+  expect(print(parseRoute(address))).toBe(address);
+});

@@ -1,6 +1,7 @@
 // Converts between URLs and routes. The manual lists the supported URLs in hosting.md.
 
 import { addressOfView, viewAt } from '../../projections/pictures/views/names.ts';
+import { nameOfPair, pairsOf, typedWithPlus, withPlusSigns } from '../../base/query.ts';
 import {
   routeKindOf,
   SAY_MAX,
@@ -28,24 +29,19 @@ export const ROUTE_PARAMETERS = new Set([
   ...'at region pin select why-step focus picture drag'.split(' '),
 ]);
 
-/** Splits a query string into its `name=value` pairs, without decoding them. */
-const pairsOf = (search: string): string[] => search.replace(/^\?/, '').split('&').filter(Boolean);
-
-const nameOf = (pair: string): string => [...new URLSearchParams(pair).keys()][0] ?? '';
-
 /** Parses the query and fragment of a URL. It never fails: an unrecognized address opens the first screen. */
 export function parseRoute(address: string): Route {
   const [, search = '', hash = ''] = /^([^#]*)(.*)$/s.exec(address) ?? [];
-  const query = new URLSearchParams(search);
-  const named = linkedScreen(search, hash) ?? namedScreen(query, hash);
+  const query = new URLSearchParams(withPlusSigns(search));
+  const named = linkedScreen(search, hash) ?? namedScreen(search, hash);
   const screen: Route = query.has('watch') ? { screen: 'watch', from: named } : named;
   return { ...screen, ...layersOf(query, screen) };
 }
 
 /** Parses a link whose fragment holds content (`#s=` a scene, `#m=` a run, and so on). It overrides the query. */
 function linkedScreen(search: string, link: string): Route | null {
-  const query = new URLSearchParams(search);
-  const handIn = pairsOf(search).filter((pair) => HAND_IN_PARAMETERS.has(nameOf(pair)));
+  const query = new URLSearchParams(withPlusSigns(search));
+  const handIn = pairsOf(search).filter((pair) => HAND_IN_PARAMETERS.has(nameOfPair(pair)));
   const task = query.get('task');
   switch (link.slice(0, 3)) {
     case '#s=':
@@ -78,7 +74,8 @@ function linkedScreen(search: string, link: string): Route | null {
   }
 }
 
-function namedScreen(query: URLSearchParams, hash: string): Route {
+function namedScreen(search: string, hash: string): Route {
+  const query = new URLSearchParams(withPlusSigns(search));
   const source = query.get('scene') ?? query.get('challenge');
   if (source !== null) return sceneScreen(query, source);
   const name = query.get('rule');
@@ -88,7 +85,8 @@ function namedScreen(query: URLSearchParams, hash: string): Route {
   const experiment = query.get('experiment');
   if (experiment !== null) return { screen: 'experiment', source: experiment };
   const schedule = query.get('schedule');
-  if (schedule !== null) return scheduleScreen(query, schedule);
+  if (schedule !== null)
+    return { ...scheduleScreen(query, schedule), typed: typedWithPlus(search, 'schedule') };
   const puzzle = query.get('puzzle');
   if (puzzle !== null) return { screen: 'puzzle', source: puzzle };
   const plan = query.get('join');
@@ -151,7 +149,7 @@ function crashesOf(value: string | null): true | number | undefined {
   return /^T\d{1,9}$/i.test(value) ? Number(value.slice(1)) : true;
 }
 
-const scheduleScreen = (query: URLSearchParams, source: string): Route => ({
+const scheduleScreen = (query: URLSearchParams, source: string): RouteTo<'schedule'> => ({
   screen: 'schedule',
   source,
   mode: query.get('mode') ?? undefined,
@@ -288,12 +286,14 @@ function urlPartsOf(route: Route): UrlParts {
         ? { link: route.source }
         : { parameters: { experiment: route.source } };
     case 'schedule': {
-      const { source, mode, step } = route;
+      const { source, typed, mode, step } = route;
       const crashes = typeof route.crashes === 'number' ? `T${route.crashes}` : route.crashes;
       const crash = crashes && route.crash;
-      return source.startsWith('#t=')
-        ? { parameters: { mode, crashes, crash, step }, link: source }
-        : { parameters: { schedule: source || true, mode, crashes, crash, step } };
+      const rest = { mode, crashes, crash, step };
+      if (source.startsWith('#t=')) return { parameters: rest, link: source };
+      return typed === undefined
+        ? { parameters: { schedule: source || true, ...rest } }
+        : { pairs: [`schedule=${typed}`, ...toPairs(rest)] };
     }
     case 'puzzle':
       return route.source.startsWith('#p=')
@@ -341,7 +341,7 @@ export function print(route: Route, search = ''): string {
       'what-if': typeof whatIf === 'object' ? `${whatIf.rule}@${whatIf.at}` : whatIf,
       help: route.help?.replace(/\.md(?=#|$)/, ''),
     }),
-    ...pairsOf(search).filter((pair) => !ROUTE_PARAMETERS.has(nameOf(pair))),
+    ...pairsOf(search).filter((pair) => !ROUTE_PARAMETERS.has(nameOfPair(pair))),
   ];
   return (all.length === 0 ? '' : `?${all.join('&')}`) + link;
 }

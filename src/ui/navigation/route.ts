@@ -114,6 +114,8 @@ type Screen =
   | {
       readonly screen: 'schedule';
       readonly source: string;
+      /** The undecoded `source`, if it has a `+` that only the schedule's notation can tell from a space. */
+      readonly typed?: string | undefined;
       readonly mode?: string | undefined;
       readonly step?: number | undefined;
       readonly crashes?: true | number | undefined;

@@ -48,8 +48,8 @@ export async function watchSchedule(
   else askWhy(live, subject);
 }
 
-export const scheduleLink = ({ source, mode, crashes, crash }: ScheduleRoute): string =>
-  addressOf(print({ screen: 'schedule', source, mode, crashes, crash }));
+export const scheduleLink = ({ source, typed, mode, crashes, crash }: ScheduleRoute): string =>
+  addressOf(print({ screen: 'schedule', source, typed, mode, crashes, crash }));
 
 export const copyScheduleLink = (route: ScheduleRoute, text: string): void =>
   void copy({

@@ -20,9 +20,9 @@ export interface OpenSchedule {
 const NO_STEPS: Schedule = { start: [], steps: [] };
 const UNREADABLE: WrittenPlan = { text: '', mode: 'optimistic', edition: NEWEST_EDITION };
 
-export function useOpenSchedule({ source, mode }: ScheduleRoute): OpenSchedule {
+export function useOpenSchedule({ source, typed, mode }: ScheduleRoute): OpenSchedule {
   return useMemo(() => {
-    const written = writtenAt({ screen: 'schedule', source, mode });
+    const written = writtenAt({ screen: 'schedule', source, typed, mode });
     const read = planFrom(written);
     const { text, mode: writtenMode, edition, without } = written.ok ? written : UNREADABLE;
     const plan = read.ok ? read.plan : { schedule: NO_STEPS, mode: writtenMode, edition, without };
@@ -33,5 +33,5 @@ export function useOpenSchedule({ source, mode }: ScheduleRoute): OpenSchedule {
       example: exampleOf(plan.schedule),
       problem: read.ok || isBlank ? null : read.reason,
     };
-  }, [source, mode]);
+  }, [source, typed, mode]);
 }
