@@ -118,6 +118,11 @@ export function unknownWord(word: string): string {
     return t('{word} belongs in the header of a script, before its first command.', {
       word: lower,
     });
+  if (['say', 'expect', 'title', 'view', 'point', 'hide', 'show'].includes(lower))
+    return t(
+      '`{word}` begins a line of a script, and does nothing in the console. See Scripts under File formats in the manual.',
+      { word: lower },
+    );
   if (/^(?:client\d*|c\d+)$/.test(lower))
     return t(
       'To send a line through another client, start it with that client, as in: c2: get ann',
