@@ -12,7 +12,7 @@ import { meetingNamed, PLAN_IDS, type Meeting } from '../lessons/plans.ts';
 import { assignmentOf, plannedRevisions } from '../lessons/schedule.ts';
 import { builtPage } from '../package/built-page.ts';
 import { plural, withPeriod } from '../projections/state/format.ts';
-import { isAssignmentText, writeAssignmentLink } from '../grading/assignment-link.ts';
+import { writeAssignmentLink } from '../grading/assignment-link.ts';
 import { readAssignmentText } from '../grading/assignment-text.ts';
 import {
   assignmentOfChallenges,
@@ -23,7 +23,6 @@ import {
 } from '../grading/assignment.ts';
 import { readClassAssignment } from '../grading/class-assignment.ts';
 import type { GradeEntry } from '../grading/entry.ts';
-import { isClassFile } from '../grading/files/markup.ts';
 import { gradebookOf, type Gradebook } from '../grading/gradebook.ts';
 import { WorkGrader } from '../grading/work-grader.ts';
 import { readRosterFile } from '../grading/roster-file.ts';
@@ -31,12 +30,13 @@ import { isSummary, type Student } from '../grading/roster.ts';
 import { scormPackage } from '../grading/scorm.ts';
 import { listCsv, listSpreadsheet } from '../grading/hand-in-list.ts';
 import { gradebookCsv, resultsCsv } from '../grading/tables.ts';
+import { fileKindOf } from '../lab/files/file-kind.ts';
 import { ExitError, orExit, readOptions, usageError } from './exit-error.ts';
 import { parseGiveOptions } from './give-option.ts';
 import { listSummary, reviewSummary } from './grade-summary.ts';
 import { say } from './program.ts';
 import { TerminalProgress } from './progress.ts';
-import { readLimited, type Decode } from './read-file.ts';
+import { readLimited, type Decode, peekAt, rejectOtherKind } from './read-file.ts';
 import { parseRoster, prepareReturn, type ParsedRoster } from './roster.ts';
 import { checkFiles, labelOf, sceneNamed } from './scenes.ts';
 import { sourcesUnder } from './submission-files.ts';
@@ -58,12 +58,7 @@ const isFile = (name: string): boolean => existsSync(name) && statSync(name).isF
 /** Checks whether `name` is an assignment file or a built-in class plan. Pipes are skipped, as they can be read only once. */
 export function isAssignment(name: string): boolean {
   if (!isFile(name)) return meetingNamed(name) !== undefined;
-  try {
-    const text = textOf(name);
-    return isClassFile(text) || isAssignmentText(text);
-  } catch {
-    return false;
-  }
+  return ['assignment', 'class-file'].includes(fileKindOf(peekAt(name)));
 }
 
 /** Looks up a built-in class plan, unless a file has the same name. */
@@ -76,13 +71,15 @@ export function assignmentIn(file: string): Assignment {
   if (meeting !== undefined) return assignmentOf(meeting);
   if (file !== '-' && !existsSync(file))
     throw usageError(`Cannot read ${file}: there is no such file or plan. Plans: ${PLAN_IDS}.`);
+  if (!isAssignment(file)) rejectOtherKind(file, peekAt(file), ['assignment']);
   const text = textOf(file, isAssignment(file) ? FILE_BYTES_MAX : SCENE_BYTES_MAX);
-  const read = isClassFile(text)
-    ? readClassAssignment(text, LIBRARY)
-    : readAssignmentText(text, LIBRARY, (name) => {
-        const path = resolve(dirname(file), name);
-        return existsSync(path) ? textOf(path, SCENE_BYTES_MAX) : null;
-      });
+  const read =
+    fileKindOf(text) === 'class-file'
+      ? readClassAssignment(text, LIBRARY)
+      : readAssignmentText(text, LIBRARY, (name) => {
+          const path = resolve(dirname(file), name);
+          return existsSync(path) ? textOf(path, SCENE_BYTES_MAX) : null;
+        });
   if (!read.ok) throw usageError(`${file}: ${read.reason}`);
   const withheld = withheldProblem(read.assignment.tasks);
   if (withheld !== null) throw usageError(`${file}: ${withheld}`);

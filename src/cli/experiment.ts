@@ -15,11 +15,7 @@ import {
   readExperimentLink,
   writeExperimentLink,
 } from '../experiments/experiment-link.ts';
-import {
-  isExperimentText,
-  readExperimentText,
-  writeExperimentText,
-} from '../experiments/experiment-text.ts';
+import { readExperimentText, writeExperimentText } from '../experiments/experiment-text.ts';
 import type { Experiment, ExperimentRun } from '../experiments/experiment.ts';
 import { findingsOf } from '../experiments/findings.ts';
 import { recordRun } from '../experiments/play-run.ts';
@@ -30,6 +26,7 @@ import { builtInExperiment, EXPERIMENT_IDS } from '../lessons/experiments/all.ts
 import { commas, suggestion } from '../projections/state/format.ts';
 import { textOfParts } from '../projections/topics/wording/line.ts';
 import type { SceneFinding } from '../scenes/scene-warnings.ts';
+import { fileKindOf } from '../lab/files/file-kind.ts';
 import { ExitError, orRefuse, usageError } from './exit-error.ts';
 import { say, wholeNumber, withPlainSpaces } from './program.ts';
 import { TerminalProgress } from './progress.ts';
@@ -90,7 +87,7 @@ function experimentNamed(name: string): Experiment {
   if (builtIn !== null) return builtIn;
   const mark = name.indexOf(EXPERIMENT_MARK);
   if (mark >= 0) return orRefuse('The link', readExperimentLink(name.slice(mark))).experiment;
-  const file = readAuthored(name);
+  const file = readAuthored(name, ['experiment']);
   if (file !== null)
     return orRefuse(name, readExperimentText(orRefuse(name, file).text)).experiment;
   const hint = suggestion(closestWord(name, EXPERIMENT_IDS), EXPERIMENT_IDS);
@@ -175,9 +172,9 @@ async function printRecording(experiment: Experiment, row: string): Promise<void
 
 /** Implements `loom check` for an experiment. Returns null if `name` is not an experiment. */
 export async function experimentChecks(name: string): Promise<SceneFinding[] | null> {
-  const file = readAuthored(name);
+  const file = readAuthored(name, ['experiment']);
   const isExperiment =
-    file?.ok === true ? isExperimentText(file.text) : EXPERIMENT_IDS.includes(name);
+    file?.ok === true ? fileKindOf(file.text) === 'experiment' : EXPERIMENT_IDS.includes(name);
   if (!isExperiment) return null;
   const experiment = experimentNamed(name);
   say(`${experiment.title} (${experiment.id})`);

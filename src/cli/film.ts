@@ -11,6 +11,7 @@ import { Demo } from '../package/demo.ts';
 import { findChromium } from '../package/find-chromium.mjs';
 import { serveFolder } from '../package/server.ts';
 import { STAGE_SIZE } from '../package/stage.ts';
+import { peekAt, rejectOtherKind } from './read-file.ts';
 import { Camera, Stopwatch } from './camera.ts';
 import { ExitError, orExit, readOptions, usageError } from './exit-error.ts';
 import { hasFfmpeg } from './ffmpeg.ts';
@@ -186,6 +187,7 @@ async function scriptNamed(name: string): Promise<Script> {
 }
 
 async function loadScript(file: string): Promise<Script> {
+  rejectOtherKind(file, peekAt(file), ['film']);
   const load = () => import(/* @vite-ignore */ pathToFileURL(resolve(file)).href);
   const { film } = (await orExit(load, `Cannot load ${file}`)) as { film?: unknown };
   if (typeof film !== 'function')

@@ -463,7 +463,7 @@ test('a mistake in a run is named: a misspelled field, a YAML file, a latency be
   expect.soft(err).toMatch(/network\.jitter, which is \d+ ms/);
   writeFileSync(script, '# Mine\nformat: loom-experiment/1\nid: mine');
   expect.soft(await runCli('run', script)).toBe(2);
-  expect(err).toContain('Use loom experiment');
+  expect(err).toContain('`loom experiment`');
 });
 
 test('a mistake in an experiment is named, and so are the measures that its table lacks', async () => {

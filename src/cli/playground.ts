@@ -9,6 +9,7 @@ import { readScript, setSetting, type Script } from '../lab/script-runs/script.t
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
 import type { Micros } from '../tikv/ids.ts';
+import { rejectOtherKind } from './read-file.ts';
 import { ExitError, rejectProblem, usageError } from './exit-error.ts';
 import { PlaygroundConsole } from './playground-console.ts';
 import { PlaygroundScript } from './playground-script.ts';
@@ -47,7 +48,9 @@ const PAGE_PORT = 4173;
 function readScriptFile(file: string | undefined, flags: ScriptFlags): Script {
   if (file === '-')
     throw usageError('--script needs a file. Standard input is the console already.');
-  const read = readScript(file === undefined ? '' : readTextOrExit(file), scriptChoices(flags));
+  const text = file === undefined ? '' : readTextOrExit(file);
+  rejectOtherKind(`${file}`, text, ['script']);
+  const read = readScript(text, scriptChoices(flags));
   if (!read.ok) throw usageError(`${file}: ${read.reason}`);
   if (file !== undefined) for (const warning of read.script.warnings) say(warning);
   return read.script;

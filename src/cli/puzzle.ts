@@ -22,11 +22,12 @@ import {
   puzzleTitle,
 } from '../puzzles/puzzle-words.ts';
 import { goalsOf, type Puzzle, type PuzzleFix } from '../puzzles/puzzle.ts';
-import { isPuzzleText, readPuzzleText } from '../puzzles/read-puzzle.ts';
+import { readPuzzleText } from '../puzzles/read-puzzle.ts';
 import { printOrder, readFix, readOrder } from '../puzzles/typed-answer.ts';
 import type { RunPlan } from '../schedules/runs/prepared-cluster.ts';
 import { MODES } from '../sim/mark.ts';
 import type { SceneFinding } from '../scenes/scene-warnings.ts';
+import { fileKindOf } from '../lab/files/file-kind.ts';
 import { ExitError, orRefuse, parseOptions, usageError } from './exit-error.ts';
 import { say, withPlainSpaces } from './program.ts';
 import { TerminalProgress } from './progress.ts';
@@ -58,7 +59,7 @@ function puzzleFrom(name: string): Puzzle {
   if (builtIn !== undefined) return builtIn;
   const linkStart = name.indexOf(PUZZLE_MARK);
   if (linkStart >= 0) return orRefuse('The link', readPuzzleLink(name.slice(linkStart))).puzzle;
-  const file = readAuthored(name);
+  const file = readAuthored(name, ['puzzle']);
   if (file !== null) return orRefuse(name, readPuzzleText(orRefuse(name, file).text)).puzzle;
   const ids = PUZZLES.map(({ id }) => id);
   const hint = suggestion(closestWord(name, ids), ids);
@@ -173,8 +174,9 @@ async function search(puzzle: Puzzle): Promise<SceneFinding[]> {
 
 /** Implements `loom check` for a puzzle. Returns null if `name` is not a puzzle. */
 export async function puzzleChecks(name: string): Promise<SceneFinding[] | null> {
-  const file = readAuthored(name);
-  const isPuzzle = file?.ok === true ? isPuzzleText(file.text) : puzzleNamed(name) !== undefined;
+  const file = readAuthored(name, ['puzzle']);
+  const isPuzzle =
+    file?.ok === true ? fileKindOf(file.text) === 'puzzle' : puzzleNamed(name) !== undefined;
   if (!isPuzzle) return null;
   const puzzle = puzzleFrom(name);
   print(`${puzzleTitle(puzzle)} (${puzzle.id})`);

@@ -1,9 +1,12 @@
 // Reads a file or standard input, up to a size limit.
 
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { guessNote, readFileText, type DecodedText } from '../lab/files/decode.ts';
 import { FILE_BYTES_MAX, SCENE_BYTES_MAX, sizeProblem } from '../lab/recording/limits.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import type { FileKind } from '../lab/files/file-kind.ts';
+import { explainedByKind, kindProblem } from '../lab/files/wrong-kind.ts';
+import { usageError } from './exit-error.ts';
 import { noteInput } from './overwrite.ts';
 
 export type Decode = (bytes: Uint8Array) => Read<DecodedText>;
@@ -27,12 +30,33 @@ export function readLimited(
 }
 
 /** Reads a lesson, exercise or experiment file. Returns null if it cannot be opened. */
-export function readAuthored(file: string): Read<{ readonly text: string }> | null {
+export function readAuthored(
+  file: string,
+  taken: readonly FileKind[],
+): Read<{ readonly text: string }> | null {
   try {
-    return readLimited(file, SCENE_BYTES_MAX);
+    const read = readLimited(file, SCENE_BYTES_MAX);
+    // A recording or a class file is often over the limit, and its size is not what is wrong with it.
+    return read.ok ? read : explainedByKind(peekAt(file), taken, read);
   } catch {
     return null;
   }
+}
+
+/** Returns a file's text for guessing its kind. It is empty for a pipe, which can be read only once. */
+export function peekAt(file: string): string {
+  try {
+    const read = file !== '-' && statSync(file).isFile() ? readLimited(file) : null;
+    return read?.ok === true ? read.text : '';
+  } catch {
+    return '';
+  }
+}
+
+/** Exits if the text is of a kind that the command does not take, or lacks its `format` line. */
+export function rejectOtherKind(file: string, text: string, taken: readonly FileKind[]): void {
+  const problem = kindProblem(text, taken);
+  if (problem !== null) throw usageError(`${file}: ${problem}`);
 }
 
 export function readBytes(

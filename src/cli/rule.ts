@@ -5,7 +5,7 @@ import { closestWord } from '../base/closest-word.ts';
 import type { ExpressionProblem } from '../base/expression.ts';
 import { hasKinds } from '../exercises/cases.ts';
 import { builtInExercises, findExercise } from '../exercises/catalog.ts';
-import { isExerciseText, readExerciseText, type ExerciseFile } from '../exercises/exercise-file.ts';
+import { readExerciseText, type ExerciseFile } from '../exercises/exercise-file.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { judgeRule } from '../exercises/referee.ts';
 import { tally, type RefereeProgress, type RuleVerdict } from '../exercises/verdict.ts';
@@ -13,7 +13,8 @@ import { writeRecording } from '../lab/recording/recording-format.ts';
 import { clock } from '../projections/state/format.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import type { YamlLineProblem } from '../scenes/yaml-text.ts';
-import { parseOptions, usageError } from './exit-error.ts';
+import { fileKindOf } from '../lab/files/file-kind.ts';
+import { parseOptions, usageError, orRefuse } from './exit-error.ts';
 import { say } from './program.ts';
 import { TerminalProgress } from './progress.ts';
 import { readAuthored } from './read-file.ts';
@@ -47,19 +48,20 @@ function exerciseIn(file: string, text: string): ParsedExercise {
   return read;
 }
 
-/** Reads an exercise from a file, or returns null if the file is not marked as an exercise. */
+/** Reads an exercise from a file, or returns null if the file does not seem to be an exercise. */
 export function exerciseFile(file: string): ParsedExercise | null {
-  const read = readAuthored(file);
-  return read?.ok === true && isExerciseText(read.text) ? exerciseIn(file, read.text) : null;
+  const read = readAuthored(file, ['exercise']);
+  return read?.ok === true && fileKindOf(read.text) === 'exercise'
+    ? exerciseIn(file, read.text)
+    : null;
 }
 
 function exerciseNamed(which: string): Exercise {
   const builtIn = findExercise(which.toLowerCase());
   if (builtIn !== null) return builtIn;
-  const file = existsSync(which) ? readAuthored(which) : null;
-  if (file?.ok === true) return exerciseIn(which, file.text).exercise;
-  if (existsSync(which))
-    throw usageError(`${which} cannot be read, or is too large for an exercise.`);
+  const file = existsSync(which) ? readAuthored(which, ['exercise']) : null;
+  if (file !== null) return exerciseIn(which, orRefuse(which, file).text).exercise;
+  if (existsSync(which)) throw usageError(`${which} cannot be read.`);
   const names = builtInExercises().map(({ name }) => name);
   const near = closestWord(which, names);
   const hint =

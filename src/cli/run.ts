@@ -46,7 +46,7 @@ import { ExitError, readOptions, rejectProblem, usageError } from './exit-error.
 import { SCRIPT_OPTIONS, scriptChoices, type ScriptFlags } from './script-options.ts';
 import { apiProblem, dialectOf, meaningsOfEdition } from '../lab/dialects/meanings.ts';
 import { withPlainSpaces } from './program.ts';
-import { readLimited } from './read-file.ts';
+import { readLimited, rejectOtherKind } from './read-file.ts';
 import { ensureNoRecording, ensureWritable, openForWriting, writeOut } from './write-file.ts';
 
 export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE]] [--history FILE] [--trace FILE]
@@ -327,14 +327,6 @@ function checkExpectations(lab: ClusterLab, expressions: readonly string[]): boo
 
 type Source = RecordingFile | { readonly script: Script };
 
-const SUBCOMMAND_FOR: ReadonlyMap<string, string> = new Map([
-  ['loom', 'scene'],
-  ['loom-experiment', 'experiment'],
-  ['loom-assignment', 'assign'],
-  ['loom-rule', 'check'],
-  ['loom-puzzle', 'puzzle'],
-]);
-
 function readSource(plan: Plan): Source {
   const source = readNamed(plan);
   if ('script' in source) return source;
@@ -348,10 +340,9 @@ function readNamed({ name, choices }: Plan): Source {
   const link = linkOf(name);
   if (link !== null) return link;
   const text = readTextOrExit(name);
-  const subcommand = SUBCOMMAND_FOR.get(/^format: *["']?([a-z-]+)\//m.exec(text)?.[1] ?? '');
-  if (subcommand !== undefined)
-    throw usageError(`${name} is not a script or a recording. Use loom ${subcommand} for it.`);
   const read = /^\s*\{/.test(text) ? readRecording(text) : readScript(text, choices);
+  // Any text reads as a script, because its lines are checked only when they run.
+  if (!read.ok || 'script' in read) rejectOtherKind(name, text, ['script', 'recording']);
   if (!read.ok) throw usageError(`${name}: ${read.reason}`);
   return read;
 }

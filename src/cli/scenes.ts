@@ -18,12 +18,13 @@ import { readSceneText, writeSceneText, type SceneTextRead } from '../scenes/sce
 import type { SceneFinding } from '../scenes/scene-warnings.ts';
 import type { YamlLineProblem } from '../scenes/yaml-text.ts';
 import { sceneTitle, stepWords } from '../scenes/scene-words.ts';
+import { SCENE_KINDS } from '../lab/files/wrong-kind.ts';
 import { ExitError, readOptions, usageError } from './exit-error.ts';
 import { experimentChecks } from './experiment.ts';
 import { OperationLog } from './operation-log.ts';
 import { say } from './program.ts';
 import { puzzleChecks } from './puzzle.ts';
-import { readAuthored } from './read-file.ts';
+import { readAuthored, rejectOtherKind } from './read-file.ts';
 import { exerciseFile } from './rule.ts';
 import { ensureWritable, writeOut } from './write-file.ts';
 
@@ -119,12 +120,15 @@ export function sceneNamed(name: string): Scene {
 function readNamed(name: string): { readonly read: SceneTextRead; readonly text: string } {
   const source = BUILT_IN.find(({ id }) => id === name);
   if (source !== undefined) return { read: { ok: true, scene: sceneOf(source) }, text: '' };
-  const file = readAuthored(name);
+  const file = readAuthored(name, SCENE_KINDS);
   if (file === null)
     throw usageError(
       `There is no scene or file ${name}. Scenes: ${builtInIds()}. In place of an assignment, you can name a plan: ${PLAN_IDS}.`,
     );
-  return file.ok ? { read: readSceneText(file.text), text: file.text } : { read: file, text: '' };
+  if (!file.ok) return { read: file, text: '' };
+  const read = readSceneText(file.text);
+  if (!read.ok) rejectOtherKind(name, file.text, SCENE_KINDS);
+  return { read, text: file.text };
 }
 
 function sceneOf(source: SceneSource): Scene {

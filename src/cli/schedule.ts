@@ -15,6 +15,7 @@ import { printSchedule } from '../schedules/notation/print-schedule.ts';
 import { countWords, ordersTitle, OUTCOME_WORDS } from '../schedules/pictures/grid-words.ts';
 import { checkName, OUTCOMES } from '../schedules/runs/outcome.ts';
 import { MODES } from '../sim/mark.ts';
+import { rejectOtherKind } from './read-file.ts';
 import { ExitError, parseOptions, usageError } from './exit-error.ts';
 import { say, wholeNumber, withPlainSpaces } from './program.ts';
 import { TerminalProgress } from './progress.ts';
@@ -105,6 +106,7 @@ function planOf(name: string, { mode, without, ...given }: ScheduleFlags): ReadP
   if (read.ok) return read;
   const { from, to, reason } = read;
   if (from === null || to === null) throw usageError(`--${reason}`);
+  if (isFile) rejectOtherKind(name, text, ['schedule']);
   if (!isFile && FILE_NAME.test(name))
     throw usageError(`There is no file ${escapeControls(name)}.`);
   const place = `${isFile && name !== '-' ? `${name}, line` : 'Line'} ${errorExcerpt(text, from, to)}`;

@@ -3,8 +3,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { classContent, classFile } from '../grading/class-file.ts';
-import { isClassFile } from '../grading/files/markup.ts';
 import { builtPage } from '../package/built-page.ts';
+import { fileKindOf } from '../lab/files/file-kind.ts';
 import { assignmentIn, checkTasks, isAssignment } from './course.ts';
 import { ExitError, orExit, usageError } from './exit-error.ts';
 import { inputProblem } from './overwrite.ts';
@@ -40,7 +40,7 @@ function checkTarget(file: string, update: boolean): void {
       `${file} must end in .html, or a double-click will not open it. Write: loom site --single loom.html [ASSIGNMENT] [LESSON…]`,
     );
   if (!existsSync(file)) return;
-  if (!isClassFile(readFileSync(file, 'utf8')))
+  if (fileKindOf(readFileSync(file, 'utf8')) !== 'class-file')
     throw usageError(`${file} exists, and is not a copy of Loom. Name a new file.`);
   if (!update) throw usageError(`${file} is a copy of Loom. To overwrite it, add --update.`);
 }

@@ -24,8 +24,9 @@ import { asSentence } from '../projections/topics/wording/line.ts';
 import { inLanguages } from '../scenes/field-schemas.ts';
 import { SCENE_LENGTH_MAX } from '../scenes/scene-yaml.ts';
 import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
+import { EXERCISE_FORMAT } from '../lab/files/formats.ts';
+import { explainedByKind } from '../lab/files/wrong-kind.ts';
 
-const FORMAT = 'loom-rule/1';
 const CASES_MAX = 20_000;
 const ALIASES_MAX = 20;
 
@@ -79,7 +80,7 @@ const notForTeachers = (): string =>
 const PROMPT = 'Say yes if';
 
 export const ExerciseSchema = v.strictObject({
-  format: v.literal(FORMAT, () => t('must be {format}', { format: FORMAT })),
+  format: v.literal(EXERCISE_FORMAT, () => t('must be {format}', { format: EXERCISE_FORMAT })),
   name: v.pipe(
     plainText(40),
     v.regex(/^[a-z][a-z0-9-]*$/, () => t('must be lowercase letters, digits and hyphens')),
@@ -182,12 +183,11 @@ export function readExercise(data: unknown): ExerciseRead {
   }
 }
 
-/** Checks whether the text's `format` field marks it as a rule exercise. */
-export const isExerciseText = (text: string): boolean =>
-  /format"?\s*:\s*["']?loom-rule\//i.test(text);
-
 /** Parses and validates an exercise. Invalid text gives an error result, never an exception. */
-export function readExerciseText(text: string): YamlRead<ExerciseFile> {
+export const readExerciseText = (text: string): YamlRead<ExerciseFile> =>
+  explainedByKind(text, ['exercise'], parseExercise(text));
+
+function parseExercise(text: string): YamlRead<ExerciseFile> {
   if (text.length > SCENE_LENGTH_MAX)
     return refuse(
       t('The exercise has {length} characters, and Loom reads at most {most}.', {
@@ -225,7 +225,7 @@ function fileOf(data: unknown): File {
   if (path.length === 0)
     throw new ExerciseError(
       [],
-      t('An exercise begins with `format: {format}`.', { format: FORMAT }),
+      t('An exercise begins with `format: {format}`.', { format: EXERCISE_FORMAT }),
     );
   throw new ExerciseError(path, message);
 }

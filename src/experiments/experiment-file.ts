@@ -7,10 +7,10 @@ import { misspelled, readShape } from '../lab/syntax/schema-problem.ts';
 import { inLanguage, mainText, ownedText, type LocalizedText } from '../language/authored.ts';
 import { perLanguage, t } from '../language/translate.ts';
 import { capital } from '../projections/state/format.ts';
+import { EXPERIMENT_FORMAT } from '../lab/files/formats.ts';
 import { validateExperiment, isCondition } from './validate-experiment.ts';
 import { FILE_SCHEMA, type FileFields } from './experiment-schema.ts';
 import {
-  EXPERIMENT_FORMAT,
   type ClusterTemplate,
   type Experiment,
   type Measure,

@@ -15,9 +15,9 @@ import {
   preprocessed,
 } from '../scenes/field-schemas.ts';
 import { STEPS_MAX } from '../scenes/scene-reader.ts';
-import { EXPERIMENT_FORMAT } from './experiment.ts';
 import { COLUMNS_MAX, RUNS_MAX } from './limits.ts';
 import { isRecord } from '../base/plain.ts';
+import { EXPERIMENT_FORMAT } from '../lab/files/formats.ts';
 
 /** A list schema that also accepts a single item, as shorthand for a list of one. */
 const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>

@@ -5,20 +5,19 @@ import { refuse } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
 import { SCENE_LENGTH_MAX } from '../scenes/scene-yaml.ts';
 import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
+import { explainedByKind } from '../lab/files/wrong-kind.ts';
 import { readExperiment } from './experiment-file.ts';
 import type { Experiment } from './experiment.ts';
-
-/** Checks whether the text's `format` marks it as an experiment. An assignment that embeds one does not count. */
-export const isExperimentText = (text: string): boolean =>
-  /format"?\s*:\s*["'“‘]?loom-experiment\//i.test(text) &&
-  !/format"?\s*:\s*["'“‘]?loom-assignment\//i.test(text);
 
 const ALIASES_MAX = 20;
 
 type ParsedExperiment = { readonly experiment: Experiment };
 
 /** Parses and validates an experiment. Invalid text gives an error result, never an exception. */
-export function readExperimentText(text: string): YamlRead<ParsedExperiment> {
+export const readExperimentText = (text: string): YamlRead<ParsedExperiment> =>
+  explainedByKind(text, ['experiment'], parseExperiment(text));
+
+function parseExperiment(text: string): YamlRead<ParsedExperiment> {
   if (text.length > SCENE_LENGTH_MAX)
     return refuse(
       t('The experiment has {length} characters, and Loom reads at most {most}.', {

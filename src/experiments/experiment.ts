@@ -1,8 +1,6 @@
 // Defines the types of a parsed `loom-experiment/1` file. An experiment runs one script at many points (combinations of
 // parameter values), with many seeds at each, and measures every run. (experiments.md#the-file)
 
-export const EXPERIMENT_FORMAT = 'loom-experiment/1';
-
 export type VariedValue = number | string | boolean;
 
 export type Scale = 'linear' | 'log';

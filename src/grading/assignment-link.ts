@@ -42,7 +42,3 @@ export function readAssignmentBody(body: string, library: Library): AssignmentRe
   const read = readBody(match?.[0] ?? body, 'assignment');
   return read.ok ? readAssignment(read.content, library) : read;
 }
-
-/** Whether a file declares the assignment format, in any version. */
-export const isAssignmentText = (text: string): boolean =>
-  /\bformat["']?\s*:\s*["']?loom-assignment\//i.test(text);

@@ -6,6 +6,7 @@ import { t } from '../language/translate.ts';
 import { refuse } from '../lab/recording/recording-format.ts';
 import { withoutDefaults } from '../scenes/scene-layout.ts';
 import { readYaml } from '../scenes/yaml-text.ts';
+import { explainedByKind } from '../lab/files/wrong-kind.ts';
 import {
   assignmentData,
   readAssignment,
@@ -16,11 +17,13 @@ import {
 } from './assignment.ts';
 
 /** Parses an assignment. Invalid input gives an error result with a line and column, never an exception. */
-export function readAssignmentText(
+export const readAssignmentText = (
   text: string,
   library: Library,
   open?: OpenFile,
-): AssignmentRead {
+): AssignmentRead => explainedByKind(text, ['assignment'], parseAssignment(text, library, open));
+
+function parseAssignment(text: string, library: Library, open?: OpenFile): AssignmentRead {
   const tooLarge = sizeProblem(text.length, SCENE_BYTES_MAX);
   if (tooLarge !== null) return refuse(tooLarge);
   const read = readYaml<{ readonly assignment: Assignment }>(text, t('An assignment'), (data) =>

@@ -21,12 +21,14 @@ import {
   withoutExplanations,
 } from '../scenes/for-students.ts';
 import { readScene } from '../scenes/scene-reader.ts';
-import { readSceneText } from '../scenes/scene-yaml.ts';
+import { readSceneText, type SceneTextRead } from '../scenes/scene-yaml.ts';
 import { inLanguages } from '../scenes/field-schemas.ts';
 import { sceneTitle } from '../scenes/scene-words.ts';
 import { unlessCut } from '../scenes/yaml-text.ts';
 import type { Puzzle } from '../puzzles/puzzle.ts';
 import { puzzleData, readPuzzle, readPuzzleText } from '../puzzles/read-puzzle.ts';
+import { ASSIGNMENT_FORMAT } from '../lab/files/formats.ts';
+import { explainedByKind, SCENE_KINDS } from '../lab/files/wrong-kind.ts';
 import {
   experimentForStudents,
   experimentTask,
@@ -37,7 +39,6 @@ import {
 import { nameWords } from './files/people.ts';
 import type { AnswerKey } from './lesson-revision.ts';
 
-export const ASSIGNMENT_FORMAT = 'loom-assignment/1';
 export const TASKS_MAX = 30;
 export const POINTS_MAX = 1000;
 const REVISION_MAX = 1000;
@@ -466,7 +467,8 @@ function readCustomScene(
   }
   const name = source.slice(0, 200);
   const file = open(source);
-  const read = file === null ? null : readSceneText(file);
+  const read: SceneTextRead | null =
+    file === null ? null : explainedByKind(file, SCENE_KINDS, readSceneText(file));
   const [cut] = read?.cuts ?? [];
   if (cut !== undefined)
     return refuse(

@@ -2,7 +2,8 @@
 
 import { digestOf } from '../base/hash.ts';
 import { t } from '../language/translate.ts';
-import { ASSIGNMENT_MARK, isAssignmentText } from './assignment-link.ts';
+import { fileKindOf } from '../lab/files/file-kind.ts';
+import { ASSIGNMENT_MARK } from './assignment-link.ts';
 import { revisionNumber, revisionsOf, type Assignment, type Library } from './assignment.ts';
 import type { GradedWork, SubmissionProblem } from './diagnosis.ts';
 import type { Submitter, Submission } from './files/collect.ts';
@@ -46,8 +47,6 @@ type ParsedWork = { readonly work: StudentWork; readonly gradedBy: Assignment } 
 /** Single-challenge submissions name no assignment revision, so this picks the first revision if it is available. */
 const revisionForSingleRuns = ({ assignment, revisions }: Course): Assignment =>
   revisions.find((each) => revisionNumber(each) === 1) ?? assignment;
-
-export const isSceneText = (text: string): boolean => /^script ?:|"script" ?:/im.test(text);
 
 /** Creates an entry that has not been graded yet. */
 export function entryOf({ payload, ...origin }: Submission, course: Course): GradeEntry {
@@ -101,9 +100,10 @@ function parseLink(link: string, course: Course): ParsedWork {
 }
 
 function parseFile(text: string, course: Course): ParsedWork {
-  if (isAssignmentText(text)) return notAHandIn();
+  const kind = fileKindOf(text);
+  if (kind === 'assignment') return notAHandIn();
   if (text.includes('"loom-work/')) return matchToAssignment(readWorkFile(text), course);
-  return isSceneText(text)
+  return kind === 'lesson'
     ? readFailure('nothing', () =>
         t('This is the file of a lesson or a challenge, and has no run.'),
       )

@@ -47,9 +47,6 @@ export function writeHandIn({ challenge, revision = null, by, hints, moment }: H
   return canonicalJson({ format: FORMAT, challenge, revision, by: trimName(by), hints, ...moment });
 }
 
-export const isHandInFile = (text: string): boolean =>
-  /["“]format["”]\s*:\s*["“]loom-hand-in\//.test(text);
-
 export const damagedFile = (): ReadFailure =>
   readFailure('damaged', () => t('This file is damaged. Ask for it again.'));
 

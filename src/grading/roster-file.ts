@@ -3,6 +3,8 @@
 import { readFileText, type DecodedText } from '../lab/files/decode.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
+import type { FileKind } from '../lab/files/file-kind.ts';
+import { kindProblem } from '../lab/files/wrong-kind.ts';
 import { newUnzipBudget, isZip, readZip } from './files/archive.ts';
 import { workbookSheets } from './files/markup.ts';
 import { headerOf } from './files/columns.ts';
@@ -10,10 +12,15 @@ import { writeRaw } from './files/table.ts';
 import { noNamesWords } from './roster-words.ts';
 import { readRoster, rosterTable } from './roster.ts';
 
+/** A list of names can look like any of these, so they are left to the roster's own checks. */
+const ROSTER_KINDS: readonly FileKind[] = ['table', 'script', 'schedule', 'link', 'web-page'];
+
 /** Reads an uploaded roster. Rejects a file that has neither names nor a table in which the teacher could pick a name column. */
 export function readRosterFile(bytes: Uint8Array): Read<DecodedText> {
   const read = readWorkbook(bytes) ?? readFileText(bytes);
-  const problem = read.ok ? rosterProblem(read.text) : null;
+  const problem = read.ok
+    ? (kindProblem(read.text, ROSTER_KINDS) ?? rosterProblem(read.text))
+    : null;
   return problem === null ? read : refuse(problem);
 }
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
-import { ASSIGNMENT_FORMAT, readAssignment, type Library } from '../grading/assignment.ts';
+import { readAssignment, type Library } from '../grading/assignment.ts';
 import { scoreIn } from '../grading/gradebook.ts';
 import { lessonRevisionOf, withAnswers } from '../grading/lesson-revision.ts';
 import { emptySheet, packSheet, unpackSheet, withWork } from '../grading/score-sheet.ts';
@@ -11,6 +11,7 @@ import { resultsCsv } from '../grading/tables.ts';
 import { writeWork, type LessonWork } from '../grading/work.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import { graded, markerOf } from '../testing/fixtures/graded.ts';
+import { ASSIGNMENT_FORMAT } from '../lab/files/formats.ts';
 import { answerKeysOf, KEY_ROWS } from './answer-keys.ts';
 import { LIBRARY } from './library.ts';
 

@@ -2,8 +2,9 @@
 
 import { assert } from '../base/assert.ts';
 import type { LocalizedText } from '../language/authored.ts';
+import { PUZZLE_FORMAT } from '../lab/files/formats.ts';
 import { PUZZLE_FILES } from './built-in-files.ts';
-import { PUZZLE_FORMAT, type Puzzle } from './puzzle.ts';
+import { type Puzzle } from './puzzle.ts';
 import { readPuzzle } from './read-puzzle.ts';
 
 /** Pins the engine version, so that a newer engine cannot change the grade of a student's submission. */

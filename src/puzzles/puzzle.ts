@@ -7,8 +7,6 @@ import { MODES, type Mode } from '../sim/mark.ts';
 import { STEPS_MAX, TRANSACTIONS_MAX, type Schedule } from '../schedules/notation/schedule.ts';
 import type { OrderResult } from '../schedules/runs/play-orders.ts';
 
-export const PUZZLE_FORMAT = 'loom-puzzle/1';
-
 /** Limits a puzzle's interleavings, because a fix is tested against all of them. */
 export const PUZZLE_ORDERS_MAX = 600;
 /** Limits a puzzle's possible fixes, because the search for a solution may have to try them all. */

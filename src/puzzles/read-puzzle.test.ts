@@ -2,11 +2,12 @@
 
 import { expect, test } from 'vitest';
 import { CUSTOM_PUZZLE, puzzleWith } from '../testing/fixtures/custom-puzzle.ts';
+import { fileKindOf } from '../lab/files/file-kind.ts';
 import { PUZZLES } from './built-in.ts';
 import { listFixes } from './fixes.ts';
 import { puzzleFragment, readPuzzleLink } from './puzzle-link.ts';
 import { fixWords } from './puzzle-words.ts';
-import { isPuzzleText, readPuzzle, readPuzzleText, writePuzzleText } from './read-puzzle.ts';
+import { readPuzzle, readPuzzleText, writePuzzleText } from './read-puzzle.ts';
 import { readFix, readOrder } from './typed-answer.ts';
 
 const ANY_CHANGE = { modes: ['optimistic'], locks: true, moves: true };
@@ -15,7 +16,7 @@ test.each([...PUZZLES, puzzleWith({ break: 't2 WAITS', title: { en: 'Likes', zh:
   '$id survives a round trip through a file and a link',
   (puzzle) => {
     const text = writePuzzleText(puzzle);
-    expect(isPuzzleText(text)).toBe(true);
+    expect(fileKindOf(text)).toBe('puzzle');
     expect(readPuzzleText(text)).toEqual({ ok: true, puzzle, cuts: [] });
     expect(readPuzzleLink(puzzleFragment(puzzle))).toEqual({ ok: true, puzzle });
   },

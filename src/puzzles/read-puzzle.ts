@@ -22,15 +22,10 @@ import { listOrders, serialForm } from '../schedules/notation/orders.ts';
 import { printSchedule } from '../schedules/notation/print-schedule.ts';
 import { readSchedule } from '../schedules/notation/read-schedule.ts';
 import { nameOfTxn, TEXT_MAX, TRANSACTIONS_MAX, txnsOf } from '../schedules/notation/schedule.ts';
+import { PUZZLE_FORMAT } from '../lab/files/formats.ts';
+import { explainedByKind } from '../lab/files/wrong-kind.ts';
 import { listFixes } from './fixes.ts';
-import {
-  FIXES_MAX,
-  printHazard,
-  PUZZLE_FORMAT,
-  PUZZLE_ORDERS_MAX,
-  type Hazard,
-  type Puzzle,
-} from './puzzle.ts';
+import { FIXES_MAX, printHazard, PUZZLE_ORDERS_MAX, type Hazard, type Puzzle } from './puzzle.ts';
 
 export const TITLE_MAX = 100;
 export const STORY_MAX = 500;
@@ -174,13 +169,11 @@ function semanticProblem(puzzle: Puzzle): FieldProblem | null {
   );
 }
 
-/** Checks whether the text looks like a puzzle file, rather than an assignment that contains a puzzle. */
-export const isPuzzleText = (saved: string): boolean =>
-  /format"?\s*:\s*["'“‘]?loom-puzzle\//i.test(saved) &&
-  !/format"?\s*:\s*["'“‘]?loom-assignment\//i.test(saved);
-
 /** Reads YAML or JSON. Each error includes its line number. */
-export function readPuzzleText(saved: string): YamlRead<{ readonly puzzle: Puzzle }> {
+export const readPuzzleText = (text: string): YamlRead<{ readonly puzzle: Puzzle }> =>
+  explainedByKind(text, ['puzzle'], parsePuzzle(text));
+
+function parsePuzzle(saved: string): YamlRead<{ readonly puzzle: Puzzle }> {
   if (saved.length > SCENE_LENGTH_MAX)
     return refuse(
       t('The puzzle has {length} characters, and Loom reads at most {most}.', {

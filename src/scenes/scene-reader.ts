@@ -84,14 +84,6 @@ function formatProblem(format: unknown): string {
       'This scene has format {given}, and this version of Loom reads only {format}. Open it with a newer version.',
       { given: text, format: series(SCENE_FORMATS) },
     );
-  if (text.startsWith('loom-experiment/'))
-    return t(
-      'This is an experiment, not a scene. Drop it on the page, or run it with `loom experiment`.',
-    );
-  if (text.startsWith('loom-puzzle/'))
-    return t('This is a puzzle, not a scene. Drop it on the page, or open it with `loom puzzle`.');
-  if (text.startsWith('loom-assignment/'))
-    return t('This is an assignment, not a scene. In the page, open it under Assignments.');
   return t('This is not a scene format. Write format: {format}', { format: SCENE_FORMAT });
 }
 

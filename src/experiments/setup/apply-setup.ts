@@ -8,7 +8,6 @@ import { paragraph, t } from '../../language/translate.ts';
 import { readYaml } from '../../scenes/yaml-text.ts';
 import { readExperiment, textsOfExperiment } from '../experiment-file.ts';
 import {
-  EXPERIMENT_FORMAT,
   variedIn,
   type ClusterTemplate,
   type Experiment,
@@ -17,6 +16,7 @@ import {
 import { accepted, FieldError, refuseField } from '../field-error.ts';
 import { evaluateWith, fill } from '../placeholders.ts';
 import { settingValue } from '../point-cluster.ts';
+import { EXPERIMENT_FORMAT } from '../../lab/files/formats.ts';
 import { knobsOf, readValues, variedName, type Knob } from './knobs.ts';
 import { fixedRowsOf, knobOf, namesUsed, setupOf, type KnobRow, type Setup } from './setup.ts';
 import { kindProblem, valueProblem, withSubject, type KnobChoice } from './setup-problems.ts';

@@ -5,11 +5,11 @@ import { paragraph, t } from '../../language/translate.ts';
 import { NESTING_MAX, sizeProblem } from '../../lab/recording/limits.ts';
 import { newUnzipBudget, isZip, readZip, type UnzipBudget } from './archive.ts';
 import { binaryKind, binaryName, decodeText, normalizeLines } from '../../lab/files/decode.ts';
+import { fileKindOf, hasFormatLine } from '../../lab/files/file-kind.ts';
 import { linkText, findLinks, type FoundLink } from './links.ts';
 import { isMail, messagesOf, readMail } from './mail.ts';
 import {
   documentMarkup,
-  isClassFile,
   isMarkup,
   rowsOfMarkup,
   textBesideRows,
@@ -160,7 +160,6 @@ async function* fromZip(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Subm
 }
 
 const isJson = (text: string): boolean => /^\s*\{\s*(?:["“]|$)/.test(text);
-const isScene = (text: string): boolean => /^script ?:/im.test(text) && /^format ?:/im.test(text);
 const hasLink = (text: string): boolean => /#[a-z]=\d+\.[\w-]{20}/.test(text);
 
 async function* fromText(at: ReadContext, text: string): AsyncGenerator<Submission> {
@@ -168,13 +167,14 @@ async function* fromText(at: ReadContext, text: string): AsyncGenerator<Submissi
     return yield rejected(at, 'nothing', () =>
       at.path.endsWith('/') ? t('This folder is empty.') : t('This file is empty.'),
     );
-  if (isClassFile(text))
+  const kind = fileKindOf(text);
+  if (kind === 'class-file')
     return yield rejected(at, 'assignment', () =>
       t(
         'This is the copy of Loom that the class got, and the student’s work is not in it. Ask the student to press “Save a file to hand in”.',
       ),
     );
-  if ((isJson(text) && !hasLink(text)) || isScene(text))
+  if ((isJson(text) && !hasLink(text)) || (kind === 'lesson' && hasFormatLine(text)))
     return yield submission(at, { kind: 'file', text });
   if (isMail(text)) return yield* fromMailbox(at, text);
   const isPage = /^\s*</.test(text) && !/\.[ct]sv$/i.test(at.path);

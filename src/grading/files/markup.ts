@@ -144,7 +144,3 @@ function cellsOf(row: string, sharedStrings: readonly string[]): string[] {
   }
   return cells;
 }
-
-/** Whether the text is Loom's single-file build. */
-export const isClassFile = (text: string): boolean =>
-  /^\s*<!doctype html>\s*<html data-single/i.test(text);

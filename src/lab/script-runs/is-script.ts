@@ -1,17 +1,30 @@
-// Tells a script from the YAML and JSON files that people write, without reading either in full.
+// Tells a script from the other files that people write, without reading either in full.
 
 import { verbIn } from '../console/line-verb.ts';
+import { looksLikeSchedule } from '../console/schedule-shape.ts';
 import { storyLineOf } from './story-line.ts';
 
 /** A script's line can look like YAML (`c2: get ann`), so only fields that no script has count. */
-const DATA_FIELD = /^\s*["']?(?:format|id|script|cluster|steps|tasks|challenge)["']?\s*:/m;
+const DATA_FIELD = /^[ \t]*["']?(?:format|id|script|cluster|steps|tasks|challenge)["']?[ \t]*:/m;
 const SCRIPT_WORD =
-  /^\s*(?:title|say|expect|clients|pds|seed|edition|in-order|manual-time)(?:\s|$)/i;
+  /^(?:title|stores|clients|pds|seed|set|edition|api|in-order|manual-time)(?:\s|$)/i;
+const JAVASCRIPT = /^(?:import\b.*["'{]|export (?:default|async|function|const|\{))/m;
+
+const isScriptLine = (line: string): boolean =>
+  SCRIPT_WORD.test(line) || storyLineOf(line) !== null || verbIn(line) !== null;
 
 /** Whether the text is meant as a script. It may still have mistakes. */
 export function isScriptText(text: string): boolean {
-  if (/^\s*[{[<]/.test(text) || DATA_FIELD.test(text)) return false;
-  return text.split(/\r\n?|\n/).some((line) => SCRIPT_WORD.test(line) || verbIn(line) !== null);
+  if (/^\s*[{[<]/.test(text) || DATA_FIELD.test(text) || JAVASCRIPT.test(text)) return false;
+  const lines = text
+    .split(/\r\n?|\n/)
+    .map((line) => line.trim())
+    .filter((line) => line !== '' && !line.startsWith('#'));
+  const [first] = lines;
+  if (first === undefined) return false;
+  // Prose begins with a verb too, as in "Show that…", so a capital letter leaves the decision to the other lines.
+  if (isScriptLine(first) && !/^\p{Lu}/u.test(first)) return true;
+  return 2 * lines.filter(isScriptLine).length >= lines.length && !looksLikeSchedule(text);
 }
 
 /** Whether the text is a script with a `say` line. The page opens such a file as a lesson, and any other as a cluster. */

@@ -5,6 +5,7 @@ import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { t } from '../../language/translate.ts';
 import { textOfFile } from './file-text.ts';
 import { beginWork } from '../../browser/protocol/pending-work.ts';
+import type { FileKind } from '../../lab/files/file-kind.ts';
 import { parseUrl } from './public-address.ts';
 
 /** Reads a response as text, and rejects it if it exceeds `max` bytes. Throws if the connection breaks. */
@@ -32,12 +33,12 @@ export async function readBody(
   return textOfFile(name, new Uint8Array(await new Blob(chunks).arrayBuffer()));
 }
 
-type FileKind = 'lesson' | 'exercise' | 'experiment' | 'puzzle';
+type ServedKind = Extract<FileKind, 'lesson' | 'exercise' | 'experiment' | 'puzzle'>;
 
 /** Fetches a teacher's file with `fetchBeside` and parses it. A parse error starts with the file's path. */
 export async function readBeside<T>(
   path: string,
-  what: FileKind,
+  what: ServedKind,
   parse: (text: string) => Read<T> | Promise<Read<T>>,
 ): Promise<Read<T>> {
   const file = await fetchBeside(path, what);
@@ -49,7 +50,7 @@ export async function readBeside<T>(
 /** Fetches a file that a teacher has put on the same server as Loom. `shown` is its path, for messages. */
 export async function fetchBeside(
   path: string,
-  what: FileKind,
+  what: ServedKind,
 ): Promise<Read<{ readonly text: string; readonly shown: string }>> {
   if (location.protocol === 'file:')
     return refuse(

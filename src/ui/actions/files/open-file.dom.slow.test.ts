@@ -2,6 +2,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
+import { SAMPLE_FILES } from '../../../testing/sample-files.ts';
 
 const EXERCISE = `format: loom-rule/1
 name: own-term
@@ -37,7 +38,16 @@ test('a dropped file opens according to its contents, whatever its name', async 
   await page.run('kill s3');
 
   await page.dropFiles({ 'a.txt': 'format: loom-assignment/1' });
-  expect(page.text('Notices')).toContain('could not open a.txt. It is an assignment.');
+  expect(page.text('Notices')).toContain('could not open a.txt. This seems to be an assignment.');
+
+  await page.dropFiles({ 'a.yaml': SAMPLE_FILES.puzzle.text.replace(/.*\n/, '') });
+  expect(page.text('Notices')).toContain('format: loom-puzzle/1');
+
+  for (const kind of ['work', 'history', 'link', 'film', 'demo', 'class-file', 'table'] as const) {
+    const { name, text } = SAMPLE_FILES[kind];
+    await page.dropFiles({ [name]: text });
+    expect(page.text('Notices')).toContain(`could not open ${name}. This seems to be`);
+  }
 
   await page.dropFiles({ 'b.txt': EXERCISE });
   expect(page.window.location.search).toMatch(/^\?rule=own-term&/);

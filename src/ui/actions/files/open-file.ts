@@ -3,15 +3,9 @@
 
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import { experimentFragment } from '../../../experiments/experiment-link.ts';
-import { isExperimentText, readExperimentText } from '../../../experiments/experiment-text.ts';
-import { isAssignmentText } from '../../../grading/assignment-link.ts';
-import { isHandInFile } from '../../../grading/hand-in.ts';
-import { looksLikeSchedule } from '../../../lab/console/schedule-shape.ts';
-import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
-import { tellsStory } from '../../../lab/script-runs/is-script.ts';
-import { t } from '../../../language/translate.ts';
+import { readExperimentText } from '../../../experiments/experiment-text.ts';
+import type { Read } from '../../../lab/recording/recording-format.ts';
 import { readSchedule } from '../../../schedules/notation/read-schedule.ts';
-import { isPuzzleText } from '../../../puzzles/read-puzzle.ts';
 import { navigate } from '../../navigation/navigate.ts';
 import { readChosen } from '../../platform/file-text.ts';
 import { closeNotice, noticesNow } from '../../platform/notices.ts';
@@ -24,6 +18,9 @@ import { openHandIn, openScene } from '../lesson/scene-player.ts';
 import { openRecording } from '../open-recording.ts';
 import { openPuzzle } from '../puzzle-address.ts';
 import { leaveForSchedule } from '../open-schedule.ts';
+import { fileKindOf, type FileKind } from '../../../lab/files/file-kind.ts';
+import { explainedByKind, SCENE_KINDS } from '../../../lab/files/wrong-kind.ts';
+import { tellsStory } from '../../../lab/script-runs/is-script.ts';
 
 type Opener = (text: string) => Done | Promise<Done>;
 
@@ -50,37 +47,43 @@ const openRun: Opener = (text) =>
   openIfRead(readRun(text), ({ scene, handIn }) => openHandIn(scene, handIn));
 
 const openSceneText: Opener = (text) =>
-  openIfRead(storeSceneText(text), ({ scene }) => openScene(scene));
+  explainedByKind(
+    text,
+    SCENE_KINDS,
+    openIfRead(storeSceneText(text), ({ scene }) => openScene(scene)),
+  );
 
-const refuseAssignment: Opener = () =>
-  refuse(t('It is an assignment. Open it in Assignments or the Gradebook, under For teachers.'));
-
-/** Picks the opener for a file. The order matters, because a file type checked earlier can embed one checked later. */
-function openerOf(text: string): Opener | null {
-  if (isHandInFile(text)) return openRun;
-  if (isAssignmentText(text)) return refuseAssignment;
-  if (isExperimentText(text)) return openExperimentText;
-  if (isPuzzleText(text)) return openPuzzleText;
-  if (/format["']?\s*:\s*["'“‘]?loom-rule\/|^rule:/m.test(text)) return openExercise;
-  if (tellsStory(text)) return openSceneText;
-  return /^[ \t]*script:|"script"\s*:\s*\[/m.test(text) ? openSceneText : null;
+async function openScheduleText(text: string): Promise<Done> {
+  const read = readSchedule(text, { isPrinted: true });
+  if (read.ok) await leaveForSchedule({ text: text.trimEnd() });
+  return read;
 }
 
-/** Opens a file, treating an unknown type as a lesson so that the error message says what is missing. */
-export const openLesson: Opener = (text) => (openerOf(text) ?? openSceneText)(text);
+const OPENERS: Partial<Record<FileKind, Opener>> = {
+  lesson: openSceneText,
+  'hand-in': openRun,
+  experiment: openExperimentText,
+  puzzle: openPuzzleText,
+  exercise: openExercise,
+  schedule: openScheduleText,
+};
+
+/** Opens a file, treating any other kind as a lesson so that the error message says what it is or what is missing. */
+export const openLesson: Opener = (text) => (OPENERS[fileKindOf(text)] ?? openSceneText)(text);
 
 export async function openFile(live: Live, file: File): Promise<void> {
   const { name } = file;
   closeNotice('file');
   const before = noticesNow();
-  const fallback: Opener = /\.ya?ml$/i.test(name)
-    ? openSceneText
-    : (text) => openRecording(live, { name, text }, before);
+  const open: Opener = async (text) => {
+    const kind = fileKindOf(text);
+    if (kind === 'script' && tellsStory(text)) return openSceneText(text);
+    const isRun =
+      kind === 'recording' || (['script', 'unknown'].includes(kind) && !/\.ya?ml$/i.test(name));
+    if (!isRun) return (OPENERS[kind] ?? openSceneText)(text);
+    return explainedByKind(text, [kind], await openRecording(live, { name, text }, before));
+  };
   const read = await readChosen(file);
-  if (read.ok && looksLikeSchedule(read.text) && readSchedule(read.text, { isPrinted: true }).ok) {
-    await leaveForSchedule({ text: read.text.trimEnd() });
-    return;
-  }
-  const done = read.ok ? await (openerOf(read.text) ?? fallback)(read.text) : read;
+  const done = read.ok ? await open(read.text) : read;
   if (!done.ok) showNotOpened(name, done.reason);
 }

@@ -61,7 +61,13 @@ export function storeSceneText(text: string, store = storeScene): SceneResult {
 export async function sceneAt(source: string, isReturn: boolean): Promise<SceneResult> {
   if (isSceneLink(source)) return linkedScene(source, isReturn);
   if (!/[/.]/.test(source)) return sceneNamed(source);
-  return readBeside(source, 'lesson', (text) => storeSceneText(text, storeLinkedScene));
+  return readBeside(source, 'lesson', async (text) => {
+    const read = storeSceneText(text, storeLinkedScene);
+    if (read.ok) return read;
+    // Only a refusal needs this code, so an embed does not download it otherwise.
+    const { explainedByKind, SCENE_KINDS } = await import('../../../lab/files/wrong-kind.ts');
+    return explainedByKind(text, SCENE_KINDS, read);
+  });
 }
 
 function linkedScene(link: string, isReturn: boolean): SceneResult {

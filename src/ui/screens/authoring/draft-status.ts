@@ -14,6 +14,7 @@ import { postpone } from '../../clock/timers.ts';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 import type { EditorProblem } from '../../components/yaml-editor.ts';
 import { notePlayed } from '../../state/library/custom-scenes.ts';
+import { kindProblem, SCENE_KINDS } from '../../../lab/files/wrong-kind.ts';
 
 export interface DraftStatus {
   /** The state of the check. `unknown` means that it timed out, or that no worker was available. */
@@ -67,7 +68,11 @@ const byLine = (a: EditorProblem, b: EditorProblem): number => a.line - b.line;
 
 function parseDraft(text: string): DraftStatus {
   const read = readSceneText(text);
-  if (!read.ok) return { phase: 'fails', scene: null, problems: examineDraft(text, read).mistakes };
+  if (!read.ok) {
+    const message = kindProblem(text, SCENE_KINDS);
+    const problems = message === null ? examineDraft(text, read).mistakes : [{ line: 1, message }];
+    return { phase: 'fails', scene: null, problems };
+  }
   const { scene, cuts = [] } = read;
   const typos = onLines([...typosOf(scene), ...translationProblems(scene)], text);
   return {

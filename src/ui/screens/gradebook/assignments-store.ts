@@ -1,7 +1,6 @@
 // Stores the assignments that a teacher has created in this browser, with their solutions. All tabs share them.
 
 import { create } from 'zustand';
-import { isExperimentText } from '../../../experiments/experiment-text.ts';
 import { readFileText } from '../../../lab/files/decode.ts';
 import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
@@ -10,8 +9,6 @@ import { LIBRARY } from '../../../lessons/library.ts';
 import { isSuperseded } from '../../../lessons/plan-copies.ts';
 import type { Meeting } from '../../../lessons/plans.ts';
 import { assignmentOf } from '../../../lessons/schedule.ts';
-import { isPuzzleText } from '../../../puzzles/read-puzzle.ts';
-import { isAssignmentText } from '../../../grading/assignment-link.ts';
 import { readAssignmentText, writeAssignmentText } from '../../../grading/assignment-text.ts';
 import {
   assignmentData,
@@ -30,7 +27,6 @@ import {
   type Task,
 } from '../../../grading/assignment.ts';
 import { readClassAssignment, readOpeningAssignment } from '../../../grading/class-assignment.ts';
-import { isClassFile } from '../../../grading/files/markup.ts';
 import { readCustomExperiment } from '../../../grading/experiment-task.ts';
 import { openingAddress } from '../../navigation/page-meta.ts';
 import { storedCollection, type CollectionContents } from '../../platform/stored-collection.ts';
@@ -39,6 +35,9 @@ import { offerUndo, showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { download } from '../../actions/report-and-save.ts';
 import { bytesOfFile } from '../../platform/choose-file.ts';
+import { fileKindOf, type FileKind } from '../../../lab/files/file-kind.ts';
+import { explainedByKind, SCENE_KINDS } from '../../../lab/files/wrong-kind.ts';
+import { readChosen } from '../../platform/file-text.ts';
 
 const stored = storedCollection<Assignment>('assignment', (text, name) => {
   const read = readAssignment(parseJson(text), LIBRARY);
@@ -114,15 +113,31 @@ export function saveAssignment(assignment: Assignment): void {
 export const carriedAssignment = (): AssignmentRead | null =>
   readOpeningAssignment(openingAddress() ?? '', LIBRARY);
 
+/** The kinds of files that an assignment is made of. */
+const TASK_FILE_KINDS: readonly FileKind[] = [
+  ...SCENE_KINDS,
+  'assignment',
+  'class-file',
+  'exercise',
+  'experiment',
+  'puzzle',
+];
+
 /** Reads a file as text. The type is checked before the size, so that a zip or PDF is rejected for the right reason. */
 export async function readAssignmentFile(file: File): Promise<Read<{ readonly text: string }>> {
   const start = readFileText(await bytesOfFile(file.slice(0, 4096)));
   if (!start.ok) return start;
-  const problem = sizeProblem(file.size, isClassFile(start.text) ? undefined : SCENE_BYTES_MAX);
-  return problem === null ? readFileText(await bytesOfFile(file)) : refuse(problem);
+  const problem = sizeProblem(
+    file.size,
+    fileKindOf(start.text) === 'class-file' ? undefined : SCENE_BYTES_MAX,
+  );
+  if (problem === null) return readFileText(await bytesOfFile(file));
+  // A recording is often over the limit, and its size is not what is wrong with it.
+  const whole = await readChosen(file);
+  return explainedByKind(whole.ok ? whole.text : '', TASK_FILE_KINDS, refuse(problem));
 }
 
-const isTaskText = (text: string): boolean => isExperimentText(text) || isPuzzleText(text);
+const isTaskText = (text: string): boolean => ['experiment', 'puzzle'].includes(fileKindOf(text));
 
 /** Adds a task for each file, replacing any with the same id. Returns null unless every file is an experiment or a puzzle. */
 export async function withTaskFiles(
@@ -132,11 +147,12 @@ export async function withTaskFiles(
   const texts = (await Promise.all(files.map(readAssignmentFile))).map((read) =>
     read.ok ? read.text : '',
   );
-  if (texts.some(isClassFile) || !texts.every(isTaskText)) return null;
+  if (!texts.every(isTaskText)) return null;
   const byKey = new Map(tasks.map((task) => [keyOf(task), task]));
   for (const [i, { name }] of files.entries()) {
     const text = texts[i] ?? '';
-    const read = isPuzzleText(text) ? readCustomPuzzle(text) : readCustomExperiment(text);
+    const read =
+      fileKindOf(text) === 'puzzle' ? readCustomPuzzle(text) : readCustomExperiment(text);
     if (!read.ok) return refuse(`${name}: ${read.reason}`);
     const { task } = read;
     const withheld = withheldProblem([task]);
@@ -159,10 +175,15 @@ export async function openAssignmentFiles(files: readonly File[]): Promise<Assig
     texts.set(file.name, decoded.text);
   }
   const [name, text = ''] =
-    [...texts].find(([, each]) => isAssignmentText(each)) ?? [...texts][0] ?? [];
-  const read = isClassFile(text)
-    ? readClassAssignment(text, LIBRARY)
-    : readAssignmentText(text, LIBRARY, (path) => texts.get(path.replace(/^.*[/\\]/, '')) ?? null);
+    [...texts].find(([, each]) => fileKindOf(each) === 'assignment') ?? [...texts][0] ?? [];
+  const read =
+    fileKindOf(text) === 'class-file'
+      ? readClassAssignment(text, LIBRARY)
+      : readAssignmentText(
+          text,
+          LIBRARY,
+          (path) => texts.get(path.replace(/^.*[/\\]/, '')) ?? null,
+        );
   if (!read.ok) return refuse(`${name}: ${read.reason}`);
   const withheld = withheldProblem(read.assignment.tasks);
   if (withheld !== null) return refuse(`${name}: ${withheld}`);

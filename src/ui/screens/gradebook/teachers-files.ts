@@ -1,9 +1,6 @@
 // Finds the teacher's own assignment and challenge files among the submissions, and stores them to grade the rest.
 
-import { isAssignmentText } from '../../../grading/assignment-link.ts';
-import { isSceneText } from '../../../grading/entry.ts';
 import type { Submission } from '../../../grading/files/collect.ts';
-import { isClassFile } from '../../../grading/files/markup.ts';
 import { personOfPath } from '../../../grading/files/people.ts';
 import { tryRead, readFailure } from '../../../grading/files/read-failure.ts';
 import { t } from '../../../language/translate.ts';
@@ -12,6 +9,7 @@ import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { replaceRoute, routeNow } from '../../navigation/navigate.ts';
 import { closeNotice, showNotice } from '../../platform/notices.ts';
 import { isIdTaken, storeScene } from '../../state/library/custom-scenes.ts';
+import { fileKindOf } from '../../../lab/files/file-kind.ts';
 import { openAssignmentFiles, readAssignmentFile, useAssignments } from './assignments-store.ts';
 import type { DroppedSource } from './dropped-files.ts';
 
@@ -30,7 +28,8 @@ export async function withoutAssignment(
     const read = await readAssignmentFile(file).catch(() => null);
     const text = read?.ok ? read.text : '';
     // Skip a class file (Loom bundled with the assignment) among other files: a student probably submitted it by mistake.
-    if (isClassFile(text) ? sources.length > 1 : !isAssignmentText(text)) continue;
+    if (fileKindOf(text) === 'class-file' ? sources.length > 1 : fileKindOf(text) !== 'assignment')
+      continue;
     const assignmentFiles = topLevelFiles.filter(
       (each) => each === file || text.includes(each.name),
     );
@@ -49,7 +48,8 @@ export async function withoutAssignment(
 /** Stores a teacher's challenge file and removes it from the submissions. A student's copy is never stored. */
 export function withoutChallenge(submission: Submission): Submission[] {
   const { payload, owner } = submission;
-  if (payload.kind !== 'file' || owner !== null || !isSceneText(payload.text)) return [submission];
+  if (payload.kind !== 'file' || owner !== null || fileKindOf(payload.text) !== 'lesson')
+    return [submission];
   const read = tryRead(() => readSceneText(payload.text));
   // Never replace a stored challenge, because the file may be a student's copy with easier goals.
   if (read.ok && !isIdTaken(read.scene)) {

@@ -5,10 +5,11 @@ import { mainText, trimmed, type LocalizedText } from '../../../language/authore
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
 import { txnsOf, type Schedule } from '../../../schedules/notation/schedule.ts';
 import { puzzleNamed } from '../../../puzzles/built-in.ts';
-import { printHazard, PUZZLE_FORMAT, type Hazard, type Puzzle } from '../../../puzzles/puzzle.ts';
+import { printHazard, type Hazard, type Puzzle } from '../../../puzzles/puzzle.ts';
 import { puzzleData, readPuzzle, type PuzzleRead } from '../../../puzzles/read-puzzle.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import type { Mode } from '../../../sim/mark.ts';
+import { PUZZLE_FORMAT } from '../../../lab/files/formats.ts';
 
 export interface PuzzleTexts {
   readonly title: LocalizedText;
