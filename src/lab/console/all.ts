@@ -27,6 +27,7 @@ import { WHAT_IF } from '../verbs/what-if.ts';
 import { WHY_VERBS } from '../verbs/why.ts';
 import { adviceLimit, mayAdvise } from '../../projections/topics/wording/advice.ts';
 import { allowanceWords } from '../commands/allowance.ts';
+import { STORY_WORDS } from '../script-runs/story-line.ts';
 
 const SECTIONS: readonly (readonly [title: () => string, verbs: readonly Verb[]])[] = [
   [() => t('Data'), [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, CALLS, OPERATION_HISTORY]],
@@ -118,7 +119,7 @@ export function unknownWord(word: string): string {
     return t('{word} belongs in the header of a script, before its first command.', {
       word: lower,
     });
-  if (['say', 'expect', 'title', 'view', 'point', 'hide', 'show'].includes(lower))
+  if (STORY_WORDS.some((each) => each === lower))
     return t(
       '`{word}` begins a line of a script, and does nothing in the console. See Scripts under File formats in the manual.',
       { word: lower },

@@ -26,6 +26,7 @@ test.each([
   ['film', "import { a } from './a.ts';\nexport const film = a;\ntest('a', a);"],
   ['unknown', 'Put this file away.\nIt is only a note.\nNothing here runs.'],
   ['unknown', 'Ann Lee\nJoe Park'],
+  ['unknown', 'title: Mine\nseed: 1\nminutes: 3'],
   ['unknown', ''],
 ])('it seems to be a %s: %j', (kind, text) => expect(fileKindOf(text)).toBe(kind));
 

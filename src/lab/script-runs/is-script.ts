@@ -6,8 +6,7 @@ import { storyLineOf } from './story-line.ts';
 
 /** A script's line can look like YAML (`c2: get ann`), so only fields that no script has count. */
 const DATA_FIELD = /^[ \t]*["']?(?:format|id|script|cluster|steps|tasks|challenge)["']?[ \t]*:/m;
-const SCRIPT_WORD =
-  /^(?:title|stores|clients|pds|seed|set|edition|api|in-order|manual-time)(?:\s|$)/i;
+const SCRIPT_WORD = /^(?:stores|clients|pds|seed|set|edition|api|in-order|manual-time)(?:\s|$)/i;
 const JAVASCRIPT = /^(?:import\b.*["'{]|export (?:default|async|function|const|\{))/m;
 
 const isScriptLine = (line: string): boolean =>
@@ -22,8 +21,8 @@ export function isScriptText(text: string): boolean {
     .filter((line) => line !== '' && !line.startsWith('#'));
   const [first] = lines;
   if (first === undefined) return false;
-  // Prose begins with a verb too, as in "Show that…", so a capital letter leaves the decision to the other lines.
-  if (isScriptLine(first) && !/^\p{Lu}/u.test(first)) return true;
+  // Prose may begin with "Show that…" and YAML with `title:`, so these leave the decision to the other lines.
+  if (isScriptLine(first) && !/^(?:\p{Lu}|title[:：])/u.test(first)) return true;
   return 2 * lines.filter(isScriptLine).length >= lines.length && !looksLikeSchedule(text);
 }
 
