@@ -17,7 +17,7 @@ import type { Scene } from './scene-format.ts';
 import { typosOf } from './scene-typos.ts';
 import { warningsOf, type SceneFinding } from './scene-warnings.ts';
 import { type SceneRun, failureWords, pathOf, withLine, type StepFailed } from './scene-run.ts';
-import { placedProblem } from './story/source-lines.ts';
+import { placedProblem } from './story-source.ts';
 import { checkTries } from './check-tries.ts';
 import { checkSchedules } from './check-schedules.ts';
 import { sceneText } from './scene-words.ts';

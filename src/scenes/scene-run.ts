@@ -27,7 +27,7 @@ import { SceneLines, type SceneLineOptions } from './scene-lines.ts';
 import { steerLines } from './steer-lines.ts';
 import { asWritten, authoredTexts, plainText, type StepTexts } from './scene-words.ts';
 import { blocksOf, resolvedRef, type LineBlock } from './step-lines.ts';
-import { lineAt, sourceLinesOf } from './story/source-lines.ts';
+import { lineAt, sourceLinesOf } from './story-source.ts';
 import {
   bindValues,
   checkExpectation,
@@ -311,6 +311,7 @@ export function pathOf({ script }: Scene, failed: Pick<StepFailed, 'id' | 'place
 export function withLine<Failure extends PlacedLine>(scene: Scene, failed: Failure): Failure {
   const line = lineAt(sourceLinesOf(scene), pathOf(scene, failed));
   if (line === null) return failed;
+  // Untranslated: this is a line of a script.
   const text = failed.place.startsWith('expect') ? `expect ${failed.text}` : failed.text;
   return { ...failed, line, text };
 }

@@ -11,8 +11,8 @@ import { cutsIn } from './cut-text.ts';
 import { statedMeanings } from './scene-dialect.ts';
 import { writeFields } from './scene-layout.ts';
 import { readScene } from './scene-reader.ts';
-import { readStory } from './story/read-story.ts';
-import { lineAt, sourceLinesOf } from './story/source-lines.ts';
+import { readStory } from './story-reader.ts';
+import { lineAt, sourceLinesOf } from './story-source.ts';
 import {
   offsetOf,
   readRepaired,

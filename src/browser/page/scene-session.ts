@@ -77,7 +77,7 @@ export function newSceneSession(
       isUnseen = true;
       scene.onUnseen(true);
       // As pending work, it keeps a film from taking a frame before it is over.
-      return asWork('hidden lines', work()).finally(() => {
+      return asWork('unseen', work()).finally(() => {
         isUnseen = false;
         scene.onUnseen(false);
       });

@@ -7,7 +7,7 @@ import { stepAt } from '../../../scenes/draft-steps.ts';
 import { addSuggestion } from '../../../scenes/questions/add-suggestion.ts';
 import type { QuestionSuggestion } from '../../../scenes/questions/suggest-questions.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { extensionFor, storyStepAt, yamlOfStory } from '../../../scenes/story/story-text.ts';
+import { extensionFor, storyStepAt, yamlOfStory } from '../../../scenes/story-text.ts';
 import { openScene, playScene } from '../../actions/lesson/scene-player.ts';
 import { startPresenting } from '../../actions/lesson/presentation.ts';
 import { download } from '../../actions/report-and-save.ts';

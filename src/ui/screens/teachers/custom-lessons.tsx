@@ -25,7 +25,7 @@ import {
   useCustomScenes,
 } from '../../state/library/custom-scenes.ts';
 import type { CustomLesson } from '../../state/library/stored-scenes.ts';
-import { extensionFor } from '../../../scenes/story/story-text.ts';
+import { extensionFor } from '../../../scenes/story-text.ts';
 import { download } from '../../actions/report-and-save.ts';
 import { openScene } from '../../actions/lesson/scene-player.ts';
 import { sceneAddress } from '../../actions/lesson/scene-address.ts';

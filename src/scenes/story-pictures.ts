@@ -1,17 +1,17 @@
 // Reads a script's `view` and `point` lines, which take what a demo's `view` and `point` do, into a lesson's terms.
 
-import { closestWord } from '../../base/closest-word.ts';
-import { refuse, type Read } from '../../lab/recording/recording-format.ts';
-import { argumentsOf, type StoryLine } from '../../lab/script-runs/story-line.ts';
-import { paragraph, t } from '../../language/translate.ts';
+import { closestWord } from '../base/closest-word.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { argumentsOf, type StoryLine } from '../lab/script-runs/story-line.ts';
+import { paragraph, t } from '../language/translate.ts';
 import {
   PICTURES,
   resolveView,
   type DemoView,
   type Picture,
-} from '../../projections/pictures/views/names.ts';
-import { series } from '../../projections/state/format.ts';
-import { ACCOUNTS_SHOWN } from '../scene-format.ts';
+} from '../projections/pictures/views/names.ts';
+import { series } from '../projections/state/format.ts';
+import { ACCOUNTS_SHOWN } from './scene-format.ts';
 
 export interface StoryView {
   readonly picture: Picture;

@@ -2,12 +2,12 @@
 
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { checkScene } from '../check-scene.ts';
-import { playScene } from '../play-scene.ts';
-import type { Scene } from '../scene-format.ts';
-import { stepWords } from '../scene-words.ts';
-import { readSceneText, writeSceneText } from '../scene-yaml.ts';
-import { recordingOfScript } from '../script-recording.ts';
+import { checkScene } from './check-scene.ts';
+import { playScene } from './play-scene.ts';
+import type { Scene } from './scene-format.ts';
+import { stepWords } from './scene-words.ts';
+import { readSceneText, writeSceneText } from './scene-yaml.ts';
+import { recordingOfScript } from './script-recording.ts';
 
 function lessonOf(text: string): Scene {
   const read = readSceneText(text);

@@ -1,11 +1,11 @@
 // Divides a script's lines into the parts that become a lesson's steps.
 
-import type { LineAction } from '../../lab/verbs/verb.ts';
-import type { Script, ScriptLine } from '../../lab/script-runs/script.ts';
-import { ALL_CLIENTS } from '../../sim/cluster-config.ts';
-import { nodesOfCluster } from '../../sim/simulation.ts';
-import { readAhead } from '../read-ahead.ts';
-import { nodesJoinedBy } from '../script-check.ts';
+import type { LineAction } from '../lab/verbs/verb.ts';
+import type { Script, ScriptLine } from '../lab/script-runs/script.ts';
+import { ALL_CLIENTS } from '../sim/cluster-config.ts';
+import { nodesOfCluster } from '../sim/simulation.ts';
+import { readAhead } from './read-ahead.ts';
+import { nodesJoinedBy } from './script-check.ts';
 
 export interface PartLine extends ScriptLine {
   readonly isHidden: boolean;

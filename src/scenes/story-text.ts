@@ -1,9 +1,9 @@
 // Lets the lesson editor work with a script's text, as `draft-steps.ts` does with a lesson's YAML.
 
-import { isScriptText } from '../../lab/script-runs/is-script.ts';
-import { writeSceneText } from '../scene-yaml.ts';
-import { readStory } from './read-story.ts';
-import { lineAt, sourceLinesOf } from './source-lines.ts';
+import { isScriptText } from '../lab/script-runs/is-script.ts';
+import { writeSceneText } from './scene-yaml.ts';
+import { readStory } from './story-reader.ts';
+import { lineAt, sourceLinesOf } from './story-source.ts';
 
 export const extensionFor = (text: string): string => (isScriptText(text) ? 'loom' : 'yaml');
 

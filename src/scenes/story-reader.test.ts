@@ -3,12 +3,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { authoredTexts, stepWords } from '../scene-words.ts';
-import { readSceneLink, sceneFragment } from '../scene-link.ts';
-import { onLines, readSceneText, writeSceneText } from '../scene-yaml.ts';
-import { typosOf } from '../scene-typos.ts';
-import type { Scene } from '../scene-format.ts';
-import { isUntitled } from './source-lines.ts';
+import { authoredTexts, stepWords } from './scene-words.ts';
+import { readSceneLink, sceneFragment } from './scene-link.ts';
+import { onLines, readSceneText, writeSceneText } from './scene-yaml.ts';
+import { typosOf } from './scene-typos.ts';
+import type { Scene } from './scene-format.ts';
+import { isUntitled } from './story-source.ts';
 import { storyStepAt } from './story-text.ts';
 
 function lessonOf(...lines: string[]): Scene {

@@ -1,11 +1,11 @@
 // Remembers which line of a script each part of its lesson came from, so that errors can name that line.
 
-import { inLine } from '../../lab/script-runs/in-line.ts';
-import { problemWords, type FieldPath, type FieldProblem } from '../../lab/syntax/field-path.ts';
-import type { Scene } from '../scene-format.ts';
+import { inLine } from '../lab/script-runs/in-line.ts';
+import { problemWords, type FieldPath, type FieldProblem } from '../lab/syntax/field-path.ts';
+import type { Scene } from './scene-format.ts';
 
 /** A symbol survives copying a scene, but is left out of every file and link. */
-const SOURCE_LINES = Symbol('source lines');
+const SOURCE_LINES = Symbol('source');
 
 /** Maps a field's path, joined with dots, to its line number. */
 export type SourceLines = ReadonlyMap<string, number>;

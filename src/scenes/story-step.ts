@@ -1,9 +1,9 @@
 // Turns one part of a script into a lesson's step. What a step's own fields can say goes there, so that the lesson reads
 // like a handwritten one. Everything else stays in order under `do`.
 
-import type { FieldPath } from '../../lab/syntax/field-path.ts';
-import type { StepSource } from '../scene-format.ts';
-import { hasMarkup } from '../scene-words.ts';
+import type { FieldPath } from '../lab/syntax/field-path.ts';
+import type { StepSource } from './scene-format.ts';
+import { hasMarkup } from './scene-words.ts';
 import { isStoryLine, leading, type PartLine, type StoryPart } from './story-parts.ts';
 import { refsOf, type StoryView } from './story-pictures.ts';
 
@@ -38,10 +38,12 @@ export function stepOf(
   );
   const setup = leading(acts, ({ isHidden, role }) => isHidden && role !== 'story');
   const expect = leading(acts.toReversed(), (line) => isStoryLine(line, 'expect')).toReversed();
+  // Untranslated: this is a line of a script.
+  const pointing = `point ${refs.join(' ')}`;
   const lines = withHiding(
     acts
       .slice(setup.length, acts.length - expect.length)
-      .map((line) => (line === point ? { ...line, text: `point ${refs.join(' ')}` } : line)),
+      .map((line) => (line === point ? { ...line, text: pointing } : line)),
   );
 
   const text = say?.story?.rest;

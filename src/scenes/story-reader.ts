@@ -1,18 +1,18 @@
 // Reads a script into a lesson, so that whatever plays, checks, films or embeds a lesson does the same for a script.
 
-import { digestOf } from '../../base/hash.ts';
-import { clipped } from '../../base/printable.ts';
-import { refuse } from '../../lab/recording/recording-format.ts';
-import { inLine } from '../../lab/script-runs/in-line.ts';
-import { readScript, type Script } from '../../lab/script-runs/script.ts';
-import type { StoryLine } from '../../lab/script-runs/story-line.ts';
-import { t } from '../../language/translate.ts';
-import { NEWEST_EDITION } from '../../tikv/editions.ts';
-import { LINES_MAX } from '../field-schemas.ts';
-import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from '../scene-format.ts';
-import { LONGEST_SAY, LONGEST_TITLE, readScene, STEPS_MAX } from '../scene-reader.ts';
-import type { YamlLineProblem, YamlRead } from '../yaml-text.ts';
-import { lineAt, withSourceLines } from './source-lines.ts';
+import { digestOf } from '../base/hash.ts';
+import { clipped } from '../base/printable.ts';
+import { refuse } from '../lab/recording/recording-format.ts';
+import { inLine } from '../lab/script-runs/in-line.ts';
+import { readScript, type Script } from '../lab/script-runs/script.ts';
+import type { StoryLine } from '../lab/script-runs/story-line.ts';
+import { t } from '../language/translate.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
+import { LINES_MAX } from './field-schemas.ts';
+import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from './scene-format.ts';
+import { LONGEST_SAY, LONGEST_TITLE, readScene, STEPS_MAX } from './scene-reader.ts';
+import type { YamlLineProblem, YamlRead } from './yaml-text.ts';
+import { lineAt, withSourceLines } from './story-source.ts';
 import {
   isPlayed,
   isPlayedOrChapter,
