@@ -68,13 +68,16 @@ for (const [mode, words] of [
     await expect(shown).toContainText('A write outlives its leader');
     await page.evaluate(() => window.lab.run('speed 2s'));
     for (const sentence of [TEXT, 'The other two have elected', 'Nothing is lost.']) {
-      // The page ignores a key just after a long step, because it was probably meant to hurry that step.
-      await expect(page.locator('[data-phase=ending]')).toHaveCount(0);
+      // The page ignores a key just after a long step, until it has settled.
       await page.evaluate(() => window.loomTest!.settled(AbortSignal.timeout(30_000)));
       await page.keyboard.press('PageDown');
       await expect(shown).toContainText(sentence, { timeout: 30_000 });
     }
     expect(await hashIn(page)).toBe(await hashOfRun());
+
+    await serve(page, 'say Ready.\nexpect now < 0');
+    await page.reload();
+    await expect(shown).toContainText('Line 2: expect now < 0 — This is false.');
   });
 
 test('a demo plays a script to the same journal, and fails at a false expect', async ({

@@ -1,6 +1,7 @@
 // Computes the text that a presentation shows at each point of a lesson, one idea at a time: first what happened, then
 // the question, then its answer.
 
+import { inLine } from '../../../lab/script-runs/in-line.ts';
 import type { SceneQuestion } from '../../../scenes/scene-format.ts';
 import type { StepDone } from '../../../scenes/scene-run.ts';
 import {
@@ -59,7 +60,14 @@ export function slideTextOf(state: SceneState, chosen: string | null, live: Slid
   if (failure !== null)
     return {
       head: t('This lesson cannot go on.'),
-      lines: [t('Page Up goes back to the last step.')],
+      lines: [
+        failure.line === undefined
+          ? t('Page Up goes back to the last step.')
+          : inLine(
+              failure.line,
+              t('{line} — {reason}', { line: failure.text, reason: failure.reason }),
+            ),
+      ],
     };
   if (touched)
     return { head: t('You are exploring.'), lines: [t('Page Down goes back to the lesson.')] };
