@@ -85,6 +85,13 @@ test('a view lasts, a point does not, and a later title begins a chapter', () =>
   ]);
 });
 
+test('a script is read as a chat, a web page or a word processor leaves it', () => {
+  const pasted = ['```loom', 'Say: All\u00A0is\u00A0well.', 'expect key(‘a’).value == null', '```'];
+  expect(stepsOf(...pasted)).toEqual([
+    { id: 'step-1', expect: "key('a').value == null", say: 'All is well.' },
+  ]);
+});
+
 test('two stories whose titles are not in English get different ids', () => {
   const [one, other] = ['Raft 选举', 'Raft 日志'].map((title) =>
     lessonOf(`title ${title}`, 'say A'),

@@ -19,6 +19,7 @@ import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import type { Dialect } from '../../projections/state/dialect.ts';
 import { usesTransaction } from '../console/uses-transaction.ts';
 import { apiProblem, APIS, dialectOf, meaningsOfEdition } from '../dialects/meanings.ts';
+import { normalizeLines } from '../files/decode.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import {
   clusterProblem,
@@ -90,7 +91,7 @@ export function readScript(
   let isInHead = true;
   let isHidden = false;
   const override = overrides.edition ?? null;
-  const textLines = text.split(/\r\n?|\n/);
+  const textLines = normalizeLines(text).split('\n');
   // A trailing newline does not start another line.
   if (textLines.at(-1) === '') textLines.pop();
   if (textLines.length > LINES_MAX)

@@ -23,7 +23,9 @@ export function storyLineOf(line: string): StoryLine | null {
   const word = STORY_WORDS.find((each) => each === typed.toLowerCase());
   if (word === undefined) return null;
   const rest = line.slice(start.length).trim();
-  if (word === 'say' || word === 'title') return { word, rest };
+  // Text from a web page may have only non-breaking spaces, and would then not wrap.
+  if (word === 'say' || word === 'title')
+    return { word, rest: rest.includes(' ') ? rest : rest.replaceAll('\u00A0', ' ') };
   // A word processor curls all quotes or none, so curly ones beside straight ones are part of a key or a value.
   const plain = /["']/.test(rest) ? rest : straightened(rest);
   const code = (BEFORE_COMMENT.exec(plain)?.[0] ?? '').trim();
