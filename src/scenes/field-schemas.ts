@@ -6,7 +6,7 @@ import { t } from '../language/translate.ts';
 import { LONGEST_WAIT } from './scene-format.ts';
 
 export const LINES_MAX = 60;
-const LONGEST_LINE = 4000;
+export const LONGEST_LINE = 4000;
 
 export const slug = v.pipe(
   v.string(() => t('must be a name')),

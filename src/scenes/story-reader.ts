@@ -4,11 +4,10 @@ import { digestOf } from '../base/hash.ts';
 import { clipped } from '../base/printable.ts';
 import { refuse } from '../lab/recording/recording-format.ts';
 import { inLine } from '../lab/script-runs/in-line.ts';
-import { readScript, type Script } from '../lab/script-runs/script.ts';
-import type { StoryLine } from '../lab/script-runs/story-line.ts';
+import { readScript, type Script, type ScriptLine } from '../lab/script-runs/script.ts';
 import { t } from '../language/translate.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
-import { LINES_MAX } from './field-schemas.ts';
+import { LINES_MAX, LONGEST_LINE } from './field-schemas.ts';
 import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from './scene-format.ts';
 import { LONGEST_SAY, LONGEST_TITLE, readScene, STEPS_MAX } from './scene-reader.ts';
 import type { YamlLineProblem, YamlRead } from './yaml-text.ts';
@@ -37,13 +36,14 @@ export function readStory(text: string): StoryRead {
   const read = readScript(text);
   if (!read.ok) return read;
   const { script } = read;
+  const mistake = script.lines.map(lengthMistake).find((each) => each !== null);
+  if (mistake !== undefined) return refuseLine(mistake);
   const all = partLinesOf(script);
   const views = new Map<number, StoryView>();
   for (const { number: line, story } of all) {
     const view = story?.word === 'view' ? readView(story) : null;
-    const message = view?.ok === false ? view.reason : story && lengthProblem(story);
-    if (message) return refuseLine({ line, message });
-    if (view?.ok === true) views.set(line, view.view);
+    if (view?.ok === false) return refuseLine({ line, message: view.reason });
+    if (view !== null) views.set(line, view.view);
   }
   const viewAfter = (lines: readonly PartLine[]): StoryView | null =>
     [...views].findLast(([line]) => line <= (lines.at(-1)?.number ?? 0))?.[1] ?? null;
@@ -85,15 +85,20 @@ export function readStory(text: string): StoryRead {
 const isOpening = (line: PartLine): boolean =>
   line.role === 'story' ? isStoryLine(line, 'title') || isStoryLine(line, 'view') : line.isHidden;
 
-function lengthProblem({ word, rest: { length } }: StoryLine): string | null {
-  if (word === 'say' && length > LONGEST_SAY)
-    return t(
+function lengthMistake({ number: line, text, story }: ScriptLine): YamlLineProblem | null {
+  const { length } = story?.rest ?? text;
+  if (story?.word === 'say' && length > LONGEST_SAY) {
+    const message = t(
       'This sentence has {length} characters, and a step shows at most {most}. Divide it between two say lines.',
       { length, most: LONGEST_SAY },
     );
-  return word === 'title' && length > LONGEST_TITLE
-    ? t('A title has at most {most} characters. Shorten it.', { most: LONGEST_TITLE })
-    : null;
+    return { line, message };
+  }
+  const most = story?.word === 'title' ? LONGEST_TITLE : LONGEST_LINE;
+  const message = t('This line of a story may have at most {most} characters. Shorten it.', {
+    most,
+  });
+  return (story?.word === 'title' ? length : text.length) > most ? { line, message } : null;
 }
 
 function sizeMistake(steps: readonly PlacedStep[]): YamlLineProblem | null {
@@ -107,9 +112,12 @@ function sizeMistake(steps: readonly PlacedStep[]): YamlLineProblem | null {
   }
   const [, line] =
     steps.flatMap(({ places }) => places).find(([field]) => field[1] === LINES_MAX) ?? [];
-  const message = t('A step has at most {most} lines. Put a say before this one.', {
-    most: LINES_MAX,
-  });
+  const message = t(
+    'A step has at most {most} lines. Divide it with a say, or write many keys with one load.',
+    {
+      most: LINES_MAX,
+    },
+  );
   return line === undefined ? null : { line, message };
 }
 

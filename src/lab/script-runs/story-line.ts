@@ -15,7 +15,7 @@ export interface StoryLine {
 const FIRST_WORD = /^\s*([a-z]+)(?:[:：]|\s|$)/i;
 
 /** Matches everything before a comment, which begins with a `#` after a space and outside quotes. */
-const BEFORE_COMMENT = /^(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[^#]|(?<=\S)#)*/;
+const BEFORE_COMMENT = /^(?:"(?:[^"\\]|\\.)*"?|'(?:[^'\\]|\\.)*'?|[^#]|(?<=\S)#)*/;
 
 /** Returns null for any other line. */
 export function storyLineOf(line: string): StoryLine | null {
@@ -35,4 +35,4 @@ export function storyLineOf(line: string): StoryLine | null {
 
 /** Splits the rest of a `view` or `point` line into words. An expression in braces may contain spaces. */
 export const argumentsOf = ({ rest }: StoryLine): string[] =>
-  rest.match(/(?:\{[^}]*\}|[^\s,])+/g) ?? [];
+  rest.match(/(?:\{[^}]*\}?|[^\s,])+/g) ?? [];
