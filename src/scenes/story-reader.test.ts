@@ -115,7 +115,7 @@ test.each([
   [['say A.', `say ${'x'.repeat(401)}`], 'Line 2: This sentence has 401 characters'],
   [Array.from({ length: 61 }, () => 'say A.'), 'Line 61: A story has at most 60 steps'],
   [[...Array.from({ length: 61 }, () => 'get a'), 'say A.'], 'Line 61: A step has at most 60'],
-  [['say A.', `put a ${'x'.repeat(4000)}`], 'Line 2: This line of a story may have at most 4,000'],
+  [['say A.', `put a ${'x'.repeat(4000)}`], 'Line 2: This line of a story may have at most 4000'],
   [['title Nothing', 'stores 3'], 'This script has nothing to show.'],
 ])('mistake %# is refused at its line', (lines, reason) => {
   expect(refusalOf(...lines)).toContain(reason);
