@@ -2,14 +2,11 @@
 
 import { paragraph, t } from '../language/translate.ts';
 import { TIME_MAX } from '../sim/recording.ts';
-import { irreversibleWords } from '../projections/topics/commands/irreversible.ts';
 import { isInTransaction } from '../projections/explanations/actions/obstacles.ts';
-import { newestUndo } from '../projections/fold/undo.ts';
 import { readLine } from './console/console.ts';
-import { nothingToUndo } from './histories/history.ts';
 import { refuseIfForbidden, runTry } from './try/run-try.ts';
 import type { RunAnswer, StepAnswer } from './verbs/answers.ts';
-import { printCommand } from './commands/print-command.ts';
+import { runUndo } from './try/undo-action.ts';
 import { helpText } from './console/all.ts';
 import { lineRefused } from './verbs/refusals.ts';
 import type { LineAction } from './verbs/verb.ts';
@@ -145,7 +142,7 @@ async function runAction(
     case 'try':
       return runTry(lab, action.request, allowance);
     case 'undo':
-      return undo(lab, allowance);
+      return runUndo(lab, allowance);
     case 'histories': {
       const done = await lab.histories?.run(action.request);
       if (done === undefined)
@@ -206,23 +203,4 @@ async function beginStep(
     return lab.refuse('nothing-runs', reason);
   };
   return lab.beginStep(answerOf, stopsBefore ? moveClock : undefined);
-}
-
-/** Undoes the latest fault by issuing its reverse commands (`back`), except the first `done`, which already ran. */
-async function undo(lab: LabCore, allowance?: Allowance): Promise<RunAnswer> {
-  const undoStep = newestUndo(lab.world);
-  if (undoStep === null) return lineRefused(nothingToUndo(), lab.now());
-  const line = printCommand(undoStep.command);
-  if (undoStep.why !== null)
-    return lab.refuse('cannot-undo', irreversibleWords(undoStep.why, line, lab.world));
-  const remaining = undoStep.back.slice(undoStep.done);
-  const refused = refuseIfForbidden(lab, allowance, remaining);
-  if (refused !== null) return refused;
-  for (const command of remaining) {
-    const issued = await lab.give(command);
-    if (!issued.ok) return issued;
-  }
-  const undone = t('Undone: {line}', { line });
-  const text = `${undone}\n${remaining.map(printCommand).join('\n')}`;
-  return { ok: true, kind: 'text', text, at: lab.now() };
 }

@@ -52,6 +52,7 @@ export const RECORDS: Readonly<Record<string, RecordKind>> = {
       leads: 'the numbers of the Regions that it thinks it leads',
       regions: 'the numbers of the Regions that it has a replica of',
       pd: 'its state at PD: `Up`, `Disconnected`, `Down`, `Offline` or `Tombstone`',
+      zone: 'the name of its zone, or `null`',
     },
   },
   Peer: {

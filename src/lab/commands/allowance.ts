@@ -1,6 +1,7 @@
 // Decides which commands the user may still issue in a challenge. The allowance is plain data, so that the goal checker
 // and the thread that parses console lines reach the same decision.
 
+import { equalPlain } from '../../base/plain.ts';
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
 import { allowsVerb, type Permit } from '../../projections/topics/wording/advice.ts';
@@ -28,9 +29,13 @@ export function verbOf(command: Command): string {
 }
 
 /** Returns why the challenge always forbids this command, regardless of the attempt's state, or null if it does not. */
-export function banOf({ allow, rules }: Permit, command: Command): AllowanceViolation | null {
+export function banOf(
+  { allow, rules, also = [] }: Permit,
+  command: Command,
+): AllowanceViolation | null {
   if (command.type === 'mutate')
     return rules.includes(command.rule) ? null : { kind: 'rule-not-offered' };
+  if (also.some((each) => equalPlain(each, command))) return null;
   const verb = verbOf(command);
   return allowsVerb(allow, verb) ? null : { kind: 'verb-not-allowed', verb };
 }

@@ -38,6 +38,7 @@ import {
 import type { Flight } from '../../projections/state/messages.ts';
 import type { Replica } from '../../projections/state/raft.ts';
 import { isSettled } from '../../projections/topics/clients/client-status.ts';
+import { zoneOf } from '../../projections/topics/cluster/zone.ts';
 import type { World } from '../../projections/state/world.ts';
 import { whyWords } from '../../projections/topics/clients/failure-words.ts';
 import { messageLabel } from '../../projections/topics/network/message-label.ts';
@@ -299,6 +300,7 @@ function storeView(world: World, id: NodeId): Value {
     leads: replicas.filter((replica) => replica.role === 'leader').map((replica) => replica.region),
     regions: replicas.map((replica) => replica.region),
     pd: pd?.state ?? null,
+    zone: zoneOf(world, id),
   });
 }
 

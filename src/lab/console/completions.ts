@@ -10,7 +10,7 @@ import { RULE_NAMES } from '../../sim/broken-rules.ts';
 import type { NodeState } from '../../projections/state/cluster.ts';
 import { leaderOf, openOperations } from '../../projections/topics/cluster/selectors.ts';
 import { requestWords } from '../../projections/topics/clients/request-words.ts';
-import { nodeName, series, shown } from '../../projections/state/format.ts';
+import { nodeName, nodeNames, series, shown } from '../../projections/state/format.ts';
 import { brokenWords } from '../../projections/topics/rules/mutation-words.ts';
 import { ruleWords } from '../../projections/topics/rules/rule-words.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -25,6 +25,8 @@ import { EndOfLine, type ArgSlot } from '../syntax/argument-slot.ts';
 import { advisedGroups, verbOf } from './all.ts';
 import { consoleNamesIn } from './world-names.ts';
 import { MESSAGE_KINDS } from '../verbs/network.ts';
+import { takesZone, zoneFaultOffer, type NodeFault } from '../commands/zone-fault.ts';
+import { nodesIn, zoneNames } from '../../projections/topics/cluster/zone.ts';
 import { WORD_MEANINGS } from './word-meanings.ts';
 import { whyForbidden } from './forbidden.ts';
 import { adviceLimit } from '../../projections/topics/wording/advice.ts';
@@ -139,7 +141,7 @@ export function completionsOf(slot: ArgSlot, world: World, before: string): read
         { text: `--${slot.name}`, means: WORD_MEANINGS[`--${slot.name}`]?.() ?? t('an option') },
       ];
     case 'node':
-      return nodesFor(slot, world, before);
+      return [...nodesFor(slot, world, before), ...zonesFor(slot, world)];
     case 'change':
       return storeNodes(world).flatMap(({ id }) => [
         { text: `+${id}`, means: t('{store} becomes a voter', { store: nodeName(id) }) },
@@ -257,6 +259,16 @@ function nodesFor(
       ? [{ text: 'leader', means: t('{store}, the leader of r1', { store: nodeName(leader.id) }) }]
       : []),
   ];
+}
+
+/** Returns the zones that the verb can act on now. */
+function zonesFor({ word = '' }: { type: 'node'; word?: string }, world: World): Completion[] {
+  if (!takesZone(word)) return [];
+  const fault: NodeFault =
+    word === 'disk' ? { type: word, fault: { type: 'none' } } : { type: word };
+  return zoneNames(world)
+    .filter((zone) => zoneFaultOffer(world, { zone, fault }).ok)
+    .map((zone) => ({ text: `zone=${zone}`, means: nodeNames(nodesIn(world, zone)) }));
 }
 
 const asNode = (text: string): NodeId => (text === 'pd' ? 'pd1' : text);

@@ -1,13 +1,13 @@
 // Checks whether something that Loom would suggest, such as a menu action or a completion, leads to a command that the
 // current challenge forbids.
 
-import type { ActionSetup, TryRequest } from '../../projections/explanations/actions/offer.ts';
-import { offerOf } from '../../projections/explanations/actions/offers.ts';
+import type { ActionSetup } from '../../projections/explanations/actions/offer.ts';
 import { newestUndo } from '../../projections/fold/undo.ts';
 import type { World } from '../../projections/state/world.ts';
 import { adviceLimit, mayAdvise } from '../../projections/topics/wording/advice.ts';
 import type { Command } from '../../sim/command.ts';
 import { banOf, allowanceWords } from '../commands/allowance.ts';
+import { planOf, type PlannedRequest } from '../commands/zone-fault.ts';
 import { whyVerbForbidden } from './all.ts';
 import { readLine } from './console.ts';
 import { verbIn } from './line-verb.ts';
@@ -58,8 +58,8 @@ function whyLineForbidden(world: World, line: string): string | null {
   return undone?.why === null ? whyForbidden(world, { commands: undone.back }) : null;
 }
 
-function whyTryForbidden(world: World, request: TryRequest): string | null {
-  const offer = offerOf(world, request);
+function whyTryForbidden(world: World, request: PlannedRequest): string | null {
+  const offer = planOf(world, request);
   // Treat an action that cannot be planned as forbidden, because its commands cannot be checked.
   if (!offer.ok) return offer.reason;
   const { commands, clients, setup } = offer;

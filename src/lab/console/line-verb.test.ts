@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { usageLeft, verbIn } from './line-verb.ts';
 
 test.each([
-  ['kill', 'NODE [at STEP]'],
+  ['kill', 'NODE [at STEP] | kill zone=ZONE'],
+  ['kill zone=west', ''],
   ['KILL s1 ', '[at STEP]'],
   ['kill s1 at', ''],
   ['c2: set "first name"', 'VALUE [--raw|--txn]'],

@@ -27,7 +27,10 @@ export function usageLeft({ verb, words }: LineVerb): string {
   const usage = usageFor(verb.usage, typed);
   const partsOf = (form: string): string[] => form.split(' ').slice(1);
   if (words.length === 0) return partsOf(usage).join(' ').replace(/^\| /, '');
-  const forms = usage.split(' | ').map(partsOf);
+  const all = usage.split(' | ').map(partsOf);
+  const isZone = (word = ''): boolean => word.startsWith('zone=');
+  const alike = all.filter(([first]) => isZone(first) === isZone(typed[0]));
+  const forms = alike.length > 0 ? alike : all;
   // If the command has several forms, pick one by the first keyword typed.
   const matching = forms.length === 1 ? forms : forms.filter(([first]) => first === typed[0]);
   const [parts = []] = matching;

@@ -44,6 +44,7 @@ import type {
   UntilAnswer,
   UntilOptions,
 } from '../verbs/answers.ts';
+import type { Allowance } from '../commands/allowance.ts';
 import { printCommandIn } from '../commands/print-command.ts';
 import { refuse, writeRecording, type Read } from '../recording/recording-format.ts';
 import {
@@ -60,6 +61,7 @@ import { answered, Waits, type StartedCall } from './waits.ts';
 interface Supervisor {
   /** Every command is allowed until the challenge has begun. */
   readonly hasBegun: boolean;
+  readonly allowance: Allowance;
   take(record: JournalRecord): void;
   refusal(command: Command): string | null;
 }
@@ -206,6 +208,11 @@ export class LabCore {
   attach(conductor: Conductor): void {
     assert(conductor.records === this.world.records, 'a lab takes every record of its conductor');
     this.#conductor = conductor;
+  }
+
+  /** What the supervisor still allows, so that an action with several commands can be refused as a whole. */
+  get allowance(): Allowance | undefined {
+    return this.#supervisor?.hasBegun ? this.#supervisor.allowance : undefined;
   }
 
   get isPaced(): boolean {

@@ -92,7 +92,7 @@ test.each([
   ['latency west s1 5ms', '`s1` is not a zone'],
   ['latency rack=a rack=b 5ms', '`rack=a` is not a zone'],
   ['latency west east 0ms', 'at least'],
-  ['partition west|zone=north', 'No node is in zone north'],
+  ['partition west|zone=north', 'There is no zone north'],
   ['store label c1 zone=a zone=b', 'twice'],
   ['store label c3 zone=a', 'There is no client c3'],
 ])('%s is refused', async (line, reason) => {

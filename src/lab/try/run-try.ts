@@ -9,10 +9,8 @@ import {
   BALANCE,
   type ActionPlan,
   type ActionSetup,
-  type TryRequest,
 } from '../../projections/explanations/actions/offer.ts';
 import { isIdle } from '../../projections/explanations/actions/obstacles.ts';
-import { offerOf } from '../../projections/explanations/actions/offers.ts';
 import { endedSentence } from '../../projections/topics/clients/outcome-words.ts';
 import {
   openOperations,
@@ -29,6 +27,7 @@ import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { LabCore } from '../core/lab-core.ts';
 import { isSampleName } from '../sample-data/sample-writes.ts';
 import { runStep, spreadKeys, STEP_WITHIN, type IssueCommand } from './run-step.ts';
+import { planOf, type PlannedRequest } from '../commands/zone-fault.ts';
 import { settleInTurn } from '../core/settle.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
 import type { LineRefused } from '../verbs/refusals.ts';
@@ -59,7 +58,7 @@ const ESTIMATE_LAG: Micros = 500_000;
 /** Runs a one-click action without interruption, unless the cluster is a remote playground, whose time cannot be paused. */
 export const runTry = (
   lab: LabCore,
-  tryRequest: TryRequest,
+  tryRequest: PlannedRequest,
   allowance?: Allowance,
 ): Promise<RunAnswer> =>
   lab.upstream === null
@@ -78,12 +77,12 @@ export function refuseIfForbidden(
 
 async function runAction(
   lab: LabCore,
-  tryRequest: TryRequest,
+  tryRequest: PlannedRequest,
   allowance?: Allowance,
 ): Promise<RunAnswer> {
-  const offer = offerOf(lab.world, tryRequest);
+  const offer = planOf(lab.world, tryRequest);
   if (!offer.ok) return lab.refuse('cannot-try', offer.reason);
-  const refused = refuseIfForbidden(lab, allowance, offer.commands);
+  const refused = refuseIfForbidden(lab, allowance ?? lab.allowance, offer.commands);
   if (refused !== null) return refused;
   const failure = lab.upstream === null ? await dryRun(lab, offer, allowance) : null;
   if (failure !== null)
@@ -91,7 +90,7 @@ async function runAction(
   const answer = await new ActionRun(lab, allowance).run(offer);
   // A relative write such as `+10` may have run only the read that it needs. If so, plan it again to do the write.
   if (!offer.isReadFirst || !answer.ok) return answer;
-  const retryOffer = offerOf(lab.world, tryRequest);
+  const retryOffer = planOf(lab.world, tryRequest);
   if (retryOffer.ok && !retryOffer.isReadFirst) return runAction(lab, tryRequest, allowance);
   if (tryRequest.type === 'step' && !isIdle(lab.world, tryRequest.client))
     return lab.refuse(

@@ -9,10 +9,17 @@ import type { Args } from '../syntax/line-args.ts';
 import { nodeOf, parseRegion } from '../syntax/console-names.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { anyNode, toAction, toQuery, type LineAction, type Verb } from './verb.ts';
-import { LABEL } from './pd.ts';
+import {
+  emptyZoneWords,
+  isZoneNext,
+  noSuchZone,
+  onNodeOrZone,
+  takeZone,
+  zoneNamed,
+  zonesOf,
+} from './zone-args.ts';
 import type { LinkTiming } from '../../sim/geography.ts';
 import { zonesText } from '../../projections/topics/cluster/zone-words.ts';
-import { advice } from '../../projections/topics/wording/advice.ts';
 
 export const NETWORK_VERBS: readonly Verb[] = [
   {
@@ -28,16 +35,25 @@ export const NETWORK_VERBS: readonly Verb[] = [
     read: partition,
   },
   {
-    usage: 'isolate NODE',
-    what: () => t('Cuts a node off from all other nodes, including clients and PD.'),
+    usage: 'isolate NODE | isolate zone=ZONE',
+    what: () =>
+      paragraph([
+        t('Cuts a node off from all other nodes, including clients and PD.'),
+        t(
+          'The nodes of an isolated zone still reach each other. To reconnect them: heal zone=east',
+        ),
+      ]),
     example: 'isolate s1',
-    read: (args) => toAction({ type: 'isolate', node: anyNode(args) }),
+    read: (args) => onNodeOrZone(args, () => ({ type: 'isolate' })),
   },
   {
-    usage: 'heal [NODE]',
-    what: () => t('Repairs all cut links, or those of one node.'),
+    usage: 'heal [NODE] | heal zone=ZONE',
+    what: () => t('Repairs all cut links, or those of one node or zone.'),
     example: 'heal',
-    read: (args) => toAction({ type: 'heal', node: args.done ? null : anyNode(args) }),
+    read: (args) =>
+      args.done
+        ? toAction({ type: 'heal', node: null })
+        : onNodeOrZone(args, () => ({ type: 'heal' })),
   },
   {
     usage: 'cut FROM TO',
@@ -110,38 +126,6 @@ const timing = (args: Args): LinkTiming => ({
   jitter: args.has('jitter') ? args.duration() : 0,
 });
 
-const zonesOf = ({ names }: Args): string[] => [...(names.zones?.().keys() ?? [])];
-
-/** Parses a zone name. `zone=` is optional for an existing zone, unless the name could be mistaken for a node. */
-function zoneNamed(word: string, args: Args): string | null {
-  const [, key, value = null] = LABEL.exec(word) ?? [];
-  if (key?.toLowerCase() === 'zone') return value;
-  if (/^(?:leader|pd|(?:s|c|pd)?\d+)$/i.test(word)) return null;
-  return zonesOf(args).find((zone) => zone.toLowerCase() === word.toLowerCase()) ?? null;
-}
-
-function isZoneNext(args: Args): boolean {
-  const word = args.peek() ?? '';
-  return word.includes('=') || zoneNamed(word, args) !== null;
-}
-
-function takeZone(args: Args): string {
-  const words = zonesOf(args).map((zone) => `zone=${zone}`);
-  const token = args.take('zone', { type: 'words', words });
-  const zone = zoneNamed(token.text, args);
-  if (zone !== null) return zone;
-  throw new LineProblem(
-    t('`{word}` is not a zone. Write it like zone=east.', { word: token.text }),
-    token,
-  );
-}
-
-const emptyZoneWords = (zone: string): string =>
-  paragraph([
-    t('No node is in zone {zone} yet.', { zone }),
-    advice('store', t('To put one there: store label s1 zone={zone}', { zone })),
-  ]);
-
 function zoneLatency(args: Args): LineAction {
   const a = takeZone(args);
   const b = args.has('zone=') ? null : takeZone(args);
@@ -168,7 +152,7 @@ function partition(args: Args): LineAction {
     else if (zone !== null) {
       // When a lesson is validated there is no cluster yet, so assume that any node could be in the zone.
       const nodes = args.names.zones ? args.names.zones().get(zone) : args.names.nodes;
-      if (nodes === undefined) throw new LineProblem(emptyZoneWords(zone), piece);
+      if (nodes === undefined) throw noSuchZone(zone, args, piece);
       groups.at(-1)?.push(...nodes);
     } else if (piece.text !== ',') {
       // Handles `leader of r2`.

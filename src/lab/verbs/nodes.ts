@@ -1,12 +1,13 @@
 // Defines the console commands for nodes, their disks and their clocks.
 
-import { t } from '../../language/translate.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
 import { commitStepMeaning } from '../../projections/topics/transactions/commit-step-words.ts';
 import type { DiskFault } from '../../sim/disk.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { anyNode, toAction, type LineAction, type Verb } from './verb.ts';
+import { isZoneNext, onNodeOrZone } from './zone-args.ts';
 
 type SimpleVerb = 'restart' | 'pause' | 'resume' | 'destroy';
 
@@ -24,10 +25,10 @@ const simpleVerb = (
 ): Verb => ({
   aliases,
   before: BEFORE[word] ?? [],
-  usage: `${word} NODE`,
+  usage: `${word} NODE | ${word} zone=ZONE`,
   what,
   example: `${word} s1`,
-  read: (args) => toAction({ type: word, node: anyNode(args) }),
+  read: (args) => onNodeOrZone(args, () => ({ type: word })),
 });
 
 const RESTART = simpleVerb(
@@ -38,14 +39,18 @@ const RESTART = simpleVerb(
 
 export const NODE_VERBS: readonly Verb[] = [
   {
-    usage: 'kill NODE [at STEP]',
+    usage: 'kill NODE [at STEP] | kill zone=ZONE',
     what: () =>
-      t(
-        'Cuts a node’s power. Its memory is gone, and so are writes that were not synced; the rest of its disk stays. With a step, a client dies when its next commit comes there. Steps: {steps}.',
-        { steps: series(COMMIT_STEPS) },
-      ),
+      paragraph([
+        t(
+          'Cuts a node’s power. Its memory is gone, and so are writes that were not synced; the rest of its disk stays. With a step, a client dies when its next commit comes there. Steps: {steps}.',
+          { steps: series(COMMIT_STEPS) },
+        ),
+        t('A zone means all of its nodes, including clients and PD.'),
+      ]),
     example: 'kill s1',
     read: (args) => {
+      if (isZoneNext(args)) return onNodeOrZone(args, () => ({ type: 'kill' }));
       const node = anyNode(args);
       if (!args.has('at', t('a client, at a step of its next commit')))
         return toAction({ type: 'kill', node });
@@ -63,7 +68,7 @@ export const NODE_VERBS: readonly Verb[] = [
   },
   {
     ...RESTART,
-    usage: 'restart NODE | restart all',
+    usage: 'restart NODE | restart zone=ZONE | restart all',
     read: (args, client) =>
       args.peek() === 'all' && args.has('all')
         ? { type: 'try', request: { type: 'restart' } }
@@ -81,11 +86,14 @@ export const NODE_VERBS: readonly Verb[] = [
   {
     usage: 'disk NODE ok | slow DURATION | almost-full | full | stuck | lying',
     what: () =>
-      t(
-        'Makes a disk slow, almost full, full, stuck or lying: it reports writes as durable before they are. With ok it works normally again.',
-      ),
+      paragraph([
+        t(
+          'Makes a disk slow, almost full, full, stuck or lying: it reports writes as durable before they are. With ok it works normally again.',
+        ),
+        t('zone=east in place of the node means all stores in that zone.'),
+      ]),
     example: 'disk s2 slow 200ms',
-    read: (args) => toAction({ type: 'disk', node: anyNode(args), fault: diskFault(args) }),
+    read: (args) => onNodeOrZone(args, () => ({ type: 'disk', fault: diskFault(args) })),
   },
   {
     usage: 'skew NODE DURATION|-DURATION [drift N]',

@@ -3,7 +3,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import type { TryRequest } from '../../projections/explanations/actions/offer.ts';
+import type { PlannedRequest } from '../commands/zone-fault.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { WhySubject } from '../../projections/explanations/why/answer/subject.ts';
@@ -96,7 +96,7 @@ export type LineAction =
       readonly command: Command;
       readonly note?: string | ((world: World) => string | Promise<string>);
     }
-  | { readonly type: 'try'; readonly request: TryRequest }
+  | { readonly type: 'try'; readonly request: PlannedRequest }
   | { readonly type: 'wait'; readonly for: Micros }
   /** Runs the cluster until `expression` is true. `from` is the expression's offset in the console line. */
   | {

@@ -1,11 +1,15 @@
 // Restricts which commands Loom's hints may suggest. Each hint names the console verb that it needs, and is omitted if
 // the current challenge forbids that verb. Like the UI language, the restriction applies to the whole thread.
 
+import type { Command } from '../../../sim/command.ts';
+
 /** The commands that a challenge allows the user to run. */
 export interface Permit {
   readonly allow: readonly string[];
   /** The ids of the rules that may be broken. */
   readonly rules: readonly string[];
+  /** Single commands that are allowed although their verb is not. */
+  readonly also?: readonly Command[];
 }
 
 /** Related commands share one permission, so a student who may cut a link may also repair it. */

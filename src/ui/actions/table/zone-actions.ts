@@ -1,5 +1,6 @@
-// Defines the actions on the links between two zones, and those that put a node in a zone.
+// Defines the actions on a whole zone and on the links between two zones, and those that put a node in a zone.
 
+import { zoneFaultOffer, type PlainFault } from '../../../lab/commands/zone-fault.ts';
 import { t } from '../../../language/translate.ts';
 import { zonePair, eachWay } from '../../../projections/topics/cluster/zone-words.ts';
 import {
@@ -17,6 +18,7 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
 import { placed, type Action, type ActionDefs, type ActionDef } from './action.ts';
 import { inNextTask } from '../../clock/timers.ts';
+import { runLine } from '../tools.ts';
 import { tryEntry } from './try-actions.ts';
 
 const LATENCIES = [1000, 20_000, 80_000, 150_000];
@@ -50,6 +52,34 @@ function cutEntry(world: World, a: string, b: string | null): ActionDef {
   };
 }
 
+const FAULTS: readonly (readonly [PlainFault, Action['icon'], (zone: string) => string])[] = [
+  ['kill', 'kill', (zone) => t('Kill zone {zone}', { zone })],
+  ['restart', 'restart', (zone) => t('Restart zone {zone}', { zone })],
+  ['pause', 'freeze', (zone) => t('Pause zone {zone}', { zone })],
+  ['resume', 'play', (zone) => t('Resume zone {zone}', { zone })],
+  ['isolate', 'cut', (zone) => t('Isolate zone {zone}', { zone })],
+  ['heal', 'heal', (zone) => t('Reconnect zone {zone}', { zone })],
+];
+
+/** Returns the faults and repairs that would change the zone now. */
+export function zoneFaultActions(world: World, zone: string): Action[] {
+  const isIsolated = [...zoneNames(world), null].every(
+    (other) => other === zone || areCutApart(world, zone, other),
+  );
+  const entries = FAULTS.map(([type, icon, label]): [string, ActionDef | null] => {
+    const offer = zoneFaultOffer(world, { zone, fault: { type } });
+    // Untranslated: it is a console line.
+    const line = `${type} zone=${zone}`;
+    const run: Action['run'] = ({ session }) => void runLine(session, line);
+    const isUseful = offer.ok && !(type === 'isolate' && isIsolated);
+    return [
+      `${type}:zone:${zone}`,
+      isUseful ? { label: label(zone), hint: offer.hint, icon, line, run } : null,
+    ];
+  });
+  return placed('own', 'fault', Object.fromEntries(entries));
+}
+
 /** If `a` equals `b`, the actions apply to the links within that zone. Null stands for the nodes that have no zone. */
 export function distanceActions(world: World, a: string, b: string | null): Action[] {
   const current = zoneTiming(world.geography, a, b)?.latency ?? null;
@@ -81,11 +111,12 @@ export function distanceActions(world: World, a: string, b: string | null): Acti
 /** The palette lists every pair of zones, including those that the picture does not connect. */
 export const zoneActions = (world: World): Action[] =>
   zoneNames(world)
-    .flatMap((a, i, zones) =>
-      [...zones.slice(i), ...(nodesIn(world, null).length > 0 ? [null] : [])].flatMap((b) =>
+    .flatMap((a, i, zones) => [
+      ...zoneFaultActions(world, a),
+      ...[...zones.slice(i), ...(nodesIn(world, null).length > 0 ? [null] : [])].flatMap((b) =>
         distanceActions(world, a, b),
       ),
-    )
+    ])
     .filter(({ section }) => section !== 'preset');
 
 export function zoneEntries(world: World, node: NodeId): ActionDefs {

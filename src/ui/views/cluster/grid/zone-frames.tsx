@@ -88,18 +88,21 @@ interface LabelProps extends HTMLAttributes<HTMLElement>, Pick<ShapeProps, 'Zone
   readonly isCut?: boolean;
 }
 
-/** A zone's name or a link's delay. In a lesson it is clickable only if the step or challenge allows cutting the link. */
+/** A zone's name or a link's delay. In a lesson it is clickable only if the step or challenge allows a fault there. */
 function Label({ a, b, isCut = false, ZoneMenu, ...attributes }: LabelProps): ReactNode {
   const isDetached = useDetached() !== null;
   const hasTools = useRoute(isOnBench);
-  const mayCut = useScene(({ scene }) => a !== b && scene?.challenge?.allow.includes('partition'));
+  const verbs = a === b ? ['kill', 'restart', 'pause', 'isolate', 'cut'] : ['partition'];
+  const mayBreak = useScene(({ scene }) =>
+    scene?.challenge?.allow.some((it) => verbs.includes(it)),
+  );
   const refs = [`zones:${a}-${b}`, `zones:${b}-${a}`];
   const handle = useScene(tryShown)?.handles.find(({ on }) => refs.includes(on ?? ''));
   const button = { ...attributes, 'aria-label': attributes.title };
   if (handle !== undefined && !hasTools)
     return <button type="button" {...button} onClick={() => toggleHandle(handle, !isCut)} />;
-  if (!a || b === undefined || !ZoneMenu || isDetached || !(hasTools || mayCut))
+  if (!a || b === undefined || !ZoneMenu || isDetached || !(hasTools || mayBreak))
     return <p {...attributes} />;
   const opener = <button type="button" {...button} />;
-  return <ZoneMenu opener={opener} a={a} b={b} onlyCuts={!hasTools} />;
+  return <ZoneMenu opener={opener} a={a} b={b} onlyFaults={!hasTools} />;
 }

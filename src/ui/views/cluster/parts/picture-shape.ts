@@ -44,8 +44,8 @@ export interface ZoneMenuProps {
   /** A zone. If `b` is the same, the menu is for the links within it. A null `b` means the nodes without a zone. */
   readonly a: string;
   readonly b: string | null;
-  /** Whether to offer only cutting the link, without the actions that set its delay. */
-  readonly onlyCuts: boolean;
+  /** Whether to offer only faults and repairs, without the actions that set a delay. */
+  readonly onlyFaults: boolean;
 }
 
 export interface ShapeProps extends DrawnCluster {

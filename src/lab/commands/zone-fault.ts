@@ -1,0 +1,100 @@
+// Plans a fault or a repair for a whole zone, such as `kill zone=west`. It issues the ordinary commands for the zone's
+// nodes, so recordings and the engine need not know about it.
+
+import { t } from '../../language/translate.ts';
+import {
+  simplePlan,
+  unavailable,
+  type ActionOffer,
+  type TryRequest,
+} from '../../projections/explanations/actions/offer.ts';
+import { offerOf } from '../../projections/explanations/actions/offers.ts';
+import type { NodeState } from '../../projections/state/cluster.ts';
+import { series } from '../../projections/state/format.ts';
+import type { World } from '../../projections/state/world.ts';
+import { nodesIn, zoneOf } from '../../projections/topics/cluster/zone.ts';
+import type { Command } from '../../sim/command.ts';
+import type { DiskFault } from '../../sim/disk.ts';
+import { printCommand } from './print-command.ts';
+
+/** The verbs that need nothing but a node or a zone. */
+export type PlainFault = 'kill' | 'restart' | 'pause' | 'resume' | 'destroy' | 'isolate' | 'heal';
+
+/** A node's command without the node. */
+export type NodeFault =
+  | { readonly type: PlainFault }
+  | { readonly type: 'disk'; readonly fault: DiskFault };
+
+export interface ZoneFault {
+  readonly type: 'zone-fault';
+  readonly zone: string;
+  readonly fault: NodeFault;
+}
+
+/** What a console line asks for if its commands are known only when it runs. */
+export type PlannedRequest = TryRequest | ZoneFault;
+
+export const planOf = (world: World, request: PlannedRequest): ActionOffer =>
+  request.type === 'zone-fault' ? zoneFaultOffer(world, request) : offerOf(world, request);
+
+interface Targets {
+  readonly includes: (node: NodeState, world: World) => boolean;
+  /** Says that the zone has no such node. */
+  readonly none: (zone: string) => string;
+}
+
+const noneRunning = (zone: string): string => t('No node in zone {zone} is running.', { zone });
+
+const TARGETS: Readonly<Record<Exclude<NodeFault['type'], 'isolate'>, Targets>> = {
+  kill: { includes: ({ status }) => status === 'up' || status === 'paused', none: noneRunning },
+  restart: {
+    includes: ({ status }) => status === 'down',
+    none: (zone) => t('No node in zone {zone} is down with its disk intact.', { zone }),
+  },
+  pause: { includes: ({ status }) => status === 'up', none: noneRunning },
+  resume: {
+    includes: ({ status }) => status === 'paused',
+    none: (zone) => t('No node in zone {zone} is paused.', { zone }),
+  },
+  destroy: {
+    includes: ({ status }) => status !== 'destroyed',
+    none: (zone) => t('Every node in zone {zone} is already destroyed.', { zone }),
+  },
+  // Only a store's disk can fill up, so every disk fault is limited to stores.
+  disk: {
+    includes: ({ kind, status }) => kind === 'store' && status !== 'destroyed',
+    none: (zone) => t('No store in zone {zone} has a disk.', { zone }),
+  },
+  heal: {
+    includes: ({ id }, { links }) =>
+      Object.values(links).some(({ from, to, cut }) => cut && (from === id || to === id)),
+    none: (zone) => t('No link of zone {zone} is cut.', { zone }),
+  },
+};
+
+export const takesZone = (verb: string): verb is NodeFault['type'] =>
+  verb === 'isolate' || Object.hasOwn(TARGETS, verb);
+
+export function zoneFaultOffer(
+  world: World,
+  { zone, fault }: Omit<ZoneFault, 'type'>,
+): ActionOffer {
+  if (fault.type === 'isolate')
+    return Object.keys(world.nodes).some((node) => zoneOf(world, node) !== zone)
+      ? planWith([isolationOf(world, zone)])
+      : unavailable(t('Every node is in zone {zone}, so no link leaves it.', { zone }));
+  const { includes, none } = TARGETS[fault.type];
+  const commands = Object.values(world.nodes)
+    .filter((node) => zoneOf(world, node.id) === zone && includes(node, world))
+    .map(({ id }): Command => ({ ...fault, node: id }));
+  return commands.length === 0 ? unavailable(none(zone)) : planWith(commands);
+}
+
+const planWith = (commands: readonly Command[]): ActionOffer =>
+  simplePlan(series(commands.map(printCommand)), commands);
+
+/** Returns the command that cuts a zone off from all other nodes. The links within the zone stay. */
+export function isolationOf(world: World, zone: string): Command {
+  const others = Object.keys(world.nodes).filter((node) => zoneOf(world, node) !== zone);
+  return { type: 'partition', groups: [nodesIn(world, zone), others], oneWay: false };
+}
