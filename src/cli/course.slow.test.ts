@@ -14,7 +14,7 @@ import { caseLostWrite } from '../lessons/challenges/case-lost-write.ts';
 import { twoLeaders } from '../lessons/challenges/two-leaders.ts';
 import { LIBRARY } from '../lessons/library.ts';
 import { revisionOf } from '../grading/challenge-revision.ts';
-import { attemptWith } from '../scenes/check-scene.ts';
+import { attemptWith } from '../scenes/play-attempt.ts';
 import { readAssignmentBody, writeAssignmentLink } from '../grading/assignment-link.ts';
 import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
 import {

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { BUILT_IN } from '../lessons/catalogue.ts';
 import { forStudents } from '../scenes/for-students.ts';
 import { readSceneText } from '../scenes/scene-yaml.ts';
+import { CART_IS_2, EAST_IS_DOWN, zoneChallenge } from '../testing/fixtures/zone-challenge.ts';
 import { CHALLENGE_LESSON } from '../testing/release/authored.ts';
 import { accepted } from '../testing/release/testdata.ts';
 import { revisionOf } from './challenge-revision.ts';
@@ -47,4 +48,11 @@ test('in loom/2, stating a default keeps the revision, and another meaning chang
   expect(revisionOf(forStudents(plain, 'hidden'))).toBe(revisionOf(plain));
   for (const change of [{ api: 'txn' }, { manualTime: true }, { format: 'loom/1' }] as const)
     expect(revisionOf({ ...plain, ...change })).not.toBe(revisionOf(plain));
+});
+
+test('`then` changes the revision only if it is true', () => {
+  const revisionWith = (fields: object): string =>
+    revisionOf(zoneChallenge({ goals: [EAST_IS_DOWN, { ...CART_IS_2, ...fields }] }));
+  expect(revisionWith({ then: false })).toBe(revisionWith({}));
+  expect(revisionWith({ then: true })).not.toBe(revisionWith({}));
 });

@@ -2,7 +2,7 @@
 
 import { inLanguage } from '../language/authored.ts';
 import { paragraph, t } from '../language/translate.ts';
-import { attemptFailureWords, unmetGoals } from '../scenes/attempt.ts';
+import { attemptFailureWords, earlyGoalWords, unmetGoals } from '../scenes/attempt.ts';
 import { sceneText } from '../scenes/scene-words.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import {
@@ -236,10 +236,12 @@ function attemptWords({ scene, attempt }: RunDiagnosis): string | null {
   if (attempt === null) return null;
   if (attempt.solvedAt !== null)
     return t('Given again at their times, its commands solve the challenge.');
-  if (attempt.failed !== null) return attemptFailureWords(scene, attempt.failed);
+  const early = earlyGoalWords(scene, attempt);
+  if (attempt.failed !== null)
+    return paragraph([attemptFailureWords(scene, attempt.failed), ...early]);
   const unmet = unmetGoals(scene, attempt);
   const goals = unmet.reduce((before, next) => t('{before}; {next}', { before, next }));
-  return t('Not reached: {goals}.', { goals });
+  return paragraph([t('Not reached: {goals}.', { goals }), ...early]);
 }
 
 /** Formats the goals met, correct answers or puzzle parts solved, as in `2 of 3`. Empty for any other diagnosis. */

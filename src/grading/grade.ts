@@ -12,6 +12,7 @@ import { playScene } from '../scenes/play-scene.ts';
 import { refereeIn } from '../scenes/referee.ts';
 import { dialectOfScene } from '../scenes/scene-dialect.ts';
 import type { Scene } from '../scenes/scene-format.ts';
+import { actingLinesOf } from '../scenes/step-lines.ts';
 import { rebase, type RebaseCheck } from '../sim/rebase.ts';
 import type { Recording } from '../sim/recording.ts';
 import { FIRST_EDITION } from '../tikv/editions.ts';
@@ -64,8 +65,8 @@ const unjudged = (result: GradeResult): Grade => ({ result, attempt: null, run: 
 export class Grader {
   readonly #scene: Scene;
   readonly #build: string;
-  /** The recording of the challenge's setup, by edition. */
-  readonly #starts = new Map<number, Recording>();
+  /** The recording of the challenge's setup, by edition. Null if the script fails in that edition. */
+  readonly #starts = new Map<number, Recording | null>();
   /** Caches replay results, so that an identical run is replayed only once. */
   readonly #replays = new Map<string, Replayed>();
 
@@ -78,11 +79,12 @@ export class Grader {
     const { recording, hash } = moment;
     const start = await this.#setupRecording(recording.edition);
     const isEarly = this.#mayPredateEditions(moment);
-    if (!beginsWith(recording, start)) return unjudged(isEarly ? 'other-version' : 'other-start');
+    if (start === null || !beginsWith(recording, start))
+      return unjudged(isEarly ? 'other-version' : 'other-start');
     if ((recording.end?.at ?? 0) > (start.end?.at ?? 0) + RUN_DURATION_MAX)
       return unjudged('too-long');
     const diverged = isEarly ? 'other-version' : 'edited';
-    const replayed = await this.#replayed(recording, onYield).catch(() => null);
+    const replayed = await this.#replayed(recording, start, onYield).catch(() => null);
     if (replayed === null) return unjudged(diverged);
     const { attempt } = replayed;
     const added = recording.commands.slice(start.commands.length);
@@ -97,16 +99,27 @@ export class Grader {
     return recording.edition === FIRST_EDITION && build !== FIRST_RELEASE && build !== this.#build;
   }
 
-  /** Returns a cached recording of the challenge's opening script, played with the given engine version. */
-  async #setupRecording(edition: number): Promise<Recording> {
-    const start =
-      this.#starts.get(edition) ??
-      (await playScene(this.#scene, { edition })).lab.conductor.recording();
+  /**
+   * Returns a cached recording of the challenge's opening script, played with the given engine version. Returns null if
+   * the script stops early, because a hand-in could otherwise name that version to begin in the middle of the script.
+   */
+  async #setupRecording(edition: number): Promise<Recording | null> {
+    const cached = this.#starts.get(edition);
+    if (cached !== undefined) return cached;
+    // Expectations and questions are not part of the revision, so one that was added later must not affect a grade.
+    const script = this.#scene.script.map((step) => ({
+      ...step,
+      do: actingLinesOf(step),
+      expect: [],
+      ask: null,
+    }));
+    const { lab, referee } = await playScene({ ...this.#scene, script }, { edition });
+    const start = referee?.hasBegun === true ? lab.conductor.recording() : null;
     this.#starts.set(edition, start);
     return start;
   }
 
-  async #replayed(recording: Recording, onYield: YieldHook): Promise<Replayed> {
+  async #replayed(recording: Recording, start: Recording, onYield: YieldHook): Promise<Replayed> {
     const key = canonicalJson(recording);
     const cached = this.#replays.get(key);
     if (cached !== undefined) return cached;
@@ -115,7 +128,7 @@ export class Grader {
       build: this.#build,
       dialect: dialectOfScene(this.#scene),
     });
-    const referee = must(refereeIn(lab, this.#scene), 'a referee');
+    const referee = must(refereeIn(lab, this.#scene, start.commands.length), 'a referee');
     const { hash, dropped, fits } = await rebase(recording, null, {
       onRecords: (records) => lab.take(records),
       onProgress: onYield,

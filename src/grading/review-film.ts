@@ -7,11 +7,11 @@ import { ClusterLab } from '../lab/lab.ts';
 import { keepWorld } from '../projections/state/copy-on-write.ts';
 import type { World } from '../projections/state/world.ts';
 import type { ChallengeAttempt } from '../scenes/attempt.ts';
-import { attemptIn } from '../scenes/check-scene.ts';
+import { attemptIn } from '../scenes/play-attempt.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { refereeIn } from '../scenes/referee.ts';
 import { dialectOfScene } from '../scenes/scene-dialect.ts';
-import { commandsOfScript, type Scene } from '../scenes/scene-format.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 import { actionsOf, type RunAction } from '../sim/actions.ts';
 import { rebase } from '../sim/rebase.ts';
 import type { JournalRecord } from '../sim/record.ts';
@@ -45,7 +45,7 @@ export async function filmOf(
   const run = given ?? (await sampleRun(scene));
   if (run === null) return null;
   const { recording, attempt } = run;
-  const scripted = commandsOfScript(scene);
+  const { scripted } = attempt;
   const actions = actionsOf(recording.commands.slice(scripted));
   const times = actions.map(({ at }) => at);
   const savedAt = recording.end?.at ?? 0;
@@ -54,7 +54,7 @@ export async function filmOf(
   const shots = shotsOf(times, end, hasTraffic);
 
   const lab = new ClusterLab({ loom: 'review', build: '', dialect: dialectOfScene(scene) });
-  const referee = must(refereeIn(lab, scene), 'a referee');
+  const referee = must(refereeIn(lab, scene, scripted), 'a referee');
   const frames: FilmFrame[] = [];
   const captureWhile = (isDue: (shot: Shot) => boolean): void => {
     for (let shot = shots[frames.length]; shot && isDue(shot); shot = shots[frames.length])

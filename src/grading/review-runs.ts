@@ -6,7 +6,7 @@ import { verbOf } from '../lab/commands/allowance.ts';
 import { allowWord } from '../projections/topics/wording/advice.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import type { ChallengeAttempt } from '../scenes/attempt.ts';
-import { commandsOfScript, type Scene } from '../scenes/scene-format.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 import { actionsOf } from '../sim/actions.ts';
 import type { Command } from '../sim/command.ts';
 import type { Recording } from '../sim/recording.ts';
@@ -93,14 +93,14 @@ function runsOn(rows: readonly GradeRow[], task: Task): StudentRun[] {
     if (attempt === null || (kind !== 'solved' && kind !== 'not-solved')) return [];
     const { recording } = work.moment;
     const counted = recording.commands.filter(({ at }) => at <= (solvedTime(attempt) ?? at));
-    const { commands, hasStandIns } = withoutTypedText(scene, counted);
+    const { commands, hasStandIns } = withoutTypedText(scene, counted, attempt.scripted);
     const run = { scene, attempt, recording: { ...recording, commands }, hasStandIns };
     return studentCommands(run).length === 0 ? [] : [run];
   });
 }
 
-const studentCommands = ({ scene, recording }: StudentRun): Command[] =>
-  actionsOf(recording.commands.slice(commandsOfScript(scene))).flatMap(({ own }) =>
+const studentCommands = ({ attempt, recording }: StudentRun): Command[] =>
+  actionsOf(recording.commands.slice(attempt.scripted)).flatMap(({ own }) =>
     own.map(({ command }) => command),
   );
 

@@ -3,7 +3,7 @@
 
 import { bytesOf } from '../base/bytes.ts';
 import { SUGGESTED_KEYS } from '../base/people.ts';
-import { commandsOfScript, type Scene } from '../scenes/scene-format.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 import type { Command } from '../sim/command.ts';
 import type { TimedCommand } from '../sim/recording.ts';
 import { TRAFFIC_KEYS } from '../tikv/client/load.ts';
@@ -20,10 +20,11 @@ const LOOM_WORDS = [...SUGGESTED_KEYS, ...SCHEDULER_NAMES, ...STORE_SCHEDULERS, 
 const HARMLESS = /^(?:[A-Z]\d?|-?\d{0,4})$/;
 
 /** The words in a challenge's commands and goals. */
-function wordsOf({ cluster, script, challenge }: Scene): string[] {
+function wordsOf({ cluster, setup = [], script, challenge }: Scene): string[] {
   const lines = [
     ...cluster.accounts,
-    ...script.flatMap((step) => step.do),
+    ...setup,
+    ...script.flatMap((step) => [...(step.setup ?? []), ...step.do]),
     ...(challenge?.solution.flat() ?? []),
     ...(challenge?.goals.map(({ when }) => when) ?? []),
   ];
@@ -34,6 +35,7 @@ function wordsOf({ cluster, script, challenge }: Scene): string[] {
 export function withoutTypedText(
   scene: Scene,
   given: readonly TimedCommand[],
+  scripted: number,
 ): { readonly commands: readonly TimedCommand[]; readonly hasStandIns: boolean } {
   const known = new Set([...LOOM_WORDS, ...wordsOf(scene)]);
   const standIns = new Map<string, string>();
@@ -49,7 +51,7 @@ export function withoutTypedText(
     typeof value === 'string' && !FIXED_FIELDS.has(field) ? anonymize(value) : value;
   const commands = given.map((timed, i) =>
     // Script commands and setting changes cannot contain text that the student made up.
-    i < commandsOfScript(scene) || ['config-set', 'tune'].includes(timed.command.type)
+    i < scripted || ['config-set', 'tune'].includes(timed.command.type)
       ? timed
       : { ...timed, command: JSON.parse(JSON.stringify(timed.command), replace) as Command },
   );

@@ -13,7 +13,7 @@ test.each([...SCRIPTED, ...CHALLENGES].map((source) => [source.id, source] as co
     const read = readSceneText(writeSceneText(scene));
     assert(read.ok);
     expect(read).toEqual({ ok: true, scene, cuts: [] });
-    const findings = await checkScene(read.scene);
+    const findings = await checkScene(read.scene, undefined, { variesSolutions: false });
     expect(findings.filter(({ ok, isAdvice }) => !ok || isAdvice)).toEqual([]);
   },
 );

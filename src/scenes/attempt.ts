@@ -14,8 +14,12 @@ type AttemptFailure =
   | { readonly kind: 'never'; readonly index: number };
 
 export interface ChallengeAttempt {
+  /** How many commands the script issued. All later commands in the recording are the student's. */
+  readonly scripted: number;
   /** When each goal was met, in milliseconds, or null if it is unmet. An end-state goal counts only while it holds. */
   readonly goals: readonly (number | null)[];
+  /** The indexes of the `then` goals whose conditions hold, but became true too early to count. */
+  readonly early: readonly number[];
   /** The names of the violated invariants. */
   readonly broken: readonly string[];
   readonly actions: number;
@@ -42,6 +46,18 @@ export function attemptFailureWords(scene: Scene, failure: AttemptFailure): stri
     default:
       return allowanceWords(failure, { allow });
   }
+}
+
+/** Explains each goal that does not count because it became true too early, and says what to do about it. */
+export function earlyGoalWords(scene: Scene, { early }: ChallengeAttempt): string[] {
+  const { goals } = must(scene.challenge, 'a challenge');
+  const textOf = (i: number): string => sceneText(scene, goals[i]?.text ?? '');
+  return early.map((i) =>
+    t(
+      '“{goal}” was true too early. It counts only if it becomes true after “{before}”. Start again, and keep that order.',
+      { goal: textOf(i), before: textOf(i - 1) },
+    ),
+  );
 }
 
 /** Lists what the student still has to achieve in an attempt that has neither failed nor been solved. */

@@ -2,17 +2,14 @@
 // and each option's alternative run must make that option correct. A challenge must be solved by its sample solutions,
 // but not by its `wrong` attempts or by doing nothing.
 
-import { must } from '../base/assert.ts';
 import { unansweredReason } from '../lab/script-runs/unanswered.ts';
-import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { paragraph, t } from '../language/translate.ts';
 import type { World } from '../projections/state/world.ts';
 import { clientStatus } from '../projections/topics/clients/client-status.ts';
 import { openOperations } from '../projections/topics/cluster/selectors.ts';
 import { guessingProblems } from './guessing.ts';
-import { unmetGoals, attemptFailureWords } from './attempt.ts';
+import { checkChallenge } from './check-challenge.ts';
 import { playScene, type PlayedScene } from './play-scene.ts';
-import type { Referee } from './referee.ts';
 import type { Scene } from './scene-format.ts';
 import { typosOf } from './scene-typos.ts';
 import { warningsOf, type SceneFinding } from './scene-warnings.ts';
@@ -23,23 +20,29 @@ import { checkSchedules } from './check-schedules.ts';
 import { sceneText } from './scene-words.ts';
 import { translationProblems } from './scene-translations.ts';
 
-/** Virtual time that a challenge gets to settle after the last line of an attempt. */
-const SETTLE_TIME = 30_000_000;
-const SETTLE_STEP = 100_000;
+interface CheckOptions {
+  /** Whether to try variations of a challenge's solutions, which takes many runs. The default is true. */
+  readonly variesSolutions?: boolean;
+}
 
 /** Runs all checks on a scene. Pass `played` to reuse a complete run instead of playing the scene again. */
-export async function checkScene(scene: Scene, played?: PlayedScene): Promise<SceneFinding[]> {
+export async function checkScene(
+  scene: Scene,
+  played?: PlayedScene,
+  options?: CheckOptions,
+): Promise<SceneFinding[]> {
   const typos = [...typosOf(scene), ...translationProblems(scene)].map((typo) => ({
     ok: false,
     says: placedProblem(scene, typo),
   }));
-  return [...typos, ...(await checkPlay(scene, played ?? (await playScene(scene))))];
+  return [...typos, ...(await checkPlay(scene, played ?? (await playScene(scene)), options))];
 }
 
 /** Runs the checks that need a cluster. */
 export async function checkPlay(
   scene: Scene,
   { steps, lab, run }: PlayedScene,
+  { variesSolutions = true }: CheckOptions = {},
 ): Promise<SceneFinding[]> {
   if (steps.some((step) => !step.ok)) return failuresOf(scene, steps);
   const questions = scene.script.filter(({ ask }) => ask !== null).length;
@@ -57,7 +60,7 @@ export async function checkPlay(
     ...(await checkVariants(scene)),
     ...(await checkTries(scene)),
     ...(await checkSchedules(scene)),
-    ...(await checkChallenge(scene)),
+    ...(await checkChallenge(scene, variesSolutions)),
   ];
 }
 
@@ -172,71 +175,4 @@ async function checkVariants(scene: Scene): Promise<SceneFinding[]> {
       } else findings.push({ ok: true, says: t('{world} shows it', { world }) });
     }
   return findings;
-}
-
-async function checkChallenge(scene: Scene): Promise<SceneFinding[]> {
-  if (scene.challenge === null) return [];
-  const { solution, wrong } = scene.challenge;
-  const findings: SceneFinding[] = [];
-  const check = async (attempt: string, lines: readonly string[], field: FieldPath) => {
-    const shouldSolve = field[0] === 'solution';
-    const { solved, says } = await attemptWith(scene, lines);
-    findings.push({
-      ok: solved === shouldSolve,
-      path: ['challenge', ...field],
-      says: t('{attempt}: {outcome}', { attempt, outcome: says }),
-    });
-  };
-  for (const [i, lines] of solution.entries())
-    await check(t('solution {number}', { number: i + 1 }), lines, ['solution', i]);
-  for (const [i, lines] of wrong.entries())
-    await check(t('wrong way {number}', { number: i + 1 }), lines, ['wrong', i]);
-  await check(t('doing nothing'), [], ['goals']);
-  return findings;
-}
-
-/** Plays the scene up to its challenge, runs these lines, and lets the cluster settle. */
-export const attemptWith = async (
-  scene: Scene,
-  lines: readonly string[],
-): ReturnType<typeof attemptIn> => attemptIn(await playScene(scene), scene, lines);
-
-/** Like `attemptWith`, but takes a scene that was already played, so that the caller can keep the recording. */
-export async function attemptIn(
-  { lab, referee, run }: PlayedScene,
-  scene: Scene,
-  lines: readonly string[],
-): Promise<{ readonly solved: boolean; readonly says: string }> {
-  const judge = must(referee, 'a referee');
-  for (const line of lines) {
-    const issued = lab.conductor.commands.length;
-    const answer = await run.lines.run(line);
-    // Stop once the challenge is solved, which with a different seed may happen before the last line.
-    if (judge.attempt.solvedAt !== null) break;
-    // A student can act again while a request goes unanswered, so only a `wait` that runs out ends the attempt.
-    const isUnanswered =
-      !answer.ok && answer.kind === 'timed-out' && lab.conductor.commands.length > issued;
-    if (!answer.ok && !isUnanswered)
-      return {
-        solved: false,
-        says: t('`{line}` is refused: {reason}', { line, reason: answer.reason }),
-      };
-  }
-  await settle(lab, judge);
-  const { solvedAt, failed, actions } = judge.attempt;
-  if (solvedAt !== null)
-    return {
-      solved: true,
-      says: t('solved in {actions, plural, one {# action} other {# actions}}', { actions }),
-    };
-  if (failed !== null) return { solved: false, says: attemptFailureWords(scene, failed) };
-  const goals = unmetGoals(scene, judge.attempt).join('; ');
-  return { solved: false, says: t('not solved: {goals}', { goals }) };
-}
-
-async function settle(lab: PlayedScene['lab'], referee: Referee): Promise<void> {
-  for (let passed = 0; passed < SETTLE_TIME; passed += SETTLE_STEP) {
-    if (referee.attempt.solvedAt !== null || referee.attempt.failed !== null) return;
-    await lab.pass(SETTLE_STEP);
-  }
 }

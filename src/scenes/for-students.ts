@@ -10,6 +10,7 @@ import {
   type Scene,
   type SceneStep,
 } from './scene-format.ts';
+import { actingLinesOf } from './step-lines.ts';
 
 /** An empty placeholder for a stripped solution. It is needed because `readScene` rejects a challenge without one. */
 const NO_SOLUTION = [[]];
@@ -41,6 +42,7 @@ function withoutAnswer(step: SceneStep): SceneStep {
   return {
     ...played,
     ask: { ...ask, options, answer: WITHHELD, rule: null, tag: null },
+    do: actingLinesOf(step),
     expect: [],
     highlight: [],
     title: null,

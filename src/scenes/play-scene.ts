@@ -52,7 +52,7 @@ export async function playScene(
   }: PlayOptions = {},
 ): Promise<PlayedScene> {
   const lab = new ClusterLab({ loom: 'scene', build: '', dialect: dialectOfScene(scene) });
-  const referee = refereeIn(lab, scene);
+  const referee = refereeIn(lab, scene, null);
   lab.attach(
     await Conductor.start({
       edition,
@@ -77,6 +77,7 @@ export async function playScene(
   const failed = await run.begin();
   let isOk = failed === null || addStep(failed);
   while (isOk && run.done < most) isOk = addStep(await run.next());
+  if (isOk && run.done === scene.script.length) referee?.endScript();
   return { steps, hash: lab.hash(), lab, run, referee };
 }
 

@@ -105,7 +105,7 @@ test('a recording that is replayed is judged in the same way', async () => {
   const { lab, referee } = await playScene(scene);
   for (const line of ['put a 1', 'wait 700ms', 'kill s1', 'wait 2s']) await lab.run(line);
   const again = new ClusterLab({ loom: 'test', build: '' });
-  const second = refereeIn(again, scene);
+  const second = refereeIn(again, scene, 0);
   const conductor: Conductor = await replay(lab.conductor.recording(), {
     hosts: memoryHosts(),
     onRecords: (records) => again.take(records),

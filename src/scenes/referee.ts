@@ -1,6 +1,7 @@
 // The referee scores a student's attempt at a challenge. It tracks which goals are met, whether the student did
 // something forbidden, and when the challenge is solved. It reads only the journal, so a replay gets the same result.
 
+import { must } from '../base/assert.ts';
 import { evaluate, isTrue } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
 import {
@@ -9,6 +10,7 @@ import {
   type Vocabulary,
   type VocabularyFunction,
 } from '../base/expression.ts';
+import { equalPlain } from '../base/plain.ts';
 import { withPeriod, series } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
@@ -20,14 +22,18 @@ import {
 } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
-import { commandsOfScript, type Challenge, type Scene } from './scene-format.ts';
+import { nextGoalStates, type GoalState } from './goal-progress.ts';
+import type { Challenge, Scene } from './scene-format.ts';
 import { isQuiet } from '../lab/conditions/vocabulary.ts';
 import type { ClusterLab } from '../lab/lab.ts';
+import { isolationOf } from '../lab/commands/zone-fault.ts';
+import { zoneNames } from '../projections/topics/cluster/zone.ts';
 import { t } from '../language/translate.ts';
 import { attemptFailureWords, type ChallengeAttempt } from './attempt.ts';
 import { allowanceRefusal, allowanceViolation, type Allowance } from '../lab/commands/allowance.ts';
 
 const NEW_ATTEMPT = {
+  early: [],
   broken: [],
   actions: 0,
   rule: null,
@@ -80,12 +86,16 @@ export function refereeFunctions(
   };
 }
 
-/** Attaches a referee to `lab`, or returns null if the scene has no challenge. Call it before the first record. */
-export function refereeIn(lab: ClusterLab, scene: Scene): Referee | null {
+/**
+ * Attaches a referee to `lab`, or returns null if the scene has no challenge. Call it before the first record. For a
+ * replay, `scripted` is the number of commands that the script issued when it was played, and must never come from a
+ * hand-in. Pass null if the script is about to be played, and call `endScript` afterward.
+ */
+export function refereeIn(lab: ClusterLab, scene: Scene, scripted: number | null): Referee | null {
   const { challenge } = scene;
   if (challenge === null) return null;
   return lab.supervise(
-    (world, vocabulary) => new Referee({ ...scene, challenge }, { world, vocabulary }),
+    (world, vocabulary) => new Referee({ ...scene, challenge }, { world, vocabulary, scripted }),
   );
 }
 
@@ -98,8 +108,9 @@ export class Referee {
   readonly #never: readonly Expression[];
   readonly #momentEnd: Expression | null;
   readonly #monitor = new InvariantMonitor();
-  /** How many commands the script has yet to issue. The student's attempt begins after the last one. */
-  #commandsLeft: number;
+  /** How many commands the whole script issues, or null while it is playing. The attempt begins after the last one. */
+  #scripted: number | null;
+  #goalStates: readonly GoalState[] = [];
   #attempt: ChallengeAttempt;
   #winningRecord: number | null = null;
   /**
@@ -111,12 +122,16 @@ export class Referee {
   /** Create the referee before the journal's first record, because its invariant checks need to see every record. */
   constructor(
     scene: Scene & { readonly challenge: Challenge },
-    context: { readonly world: World; readonly vocabulary: Vocabulary },
+    context: {
+      readonly world: World;
+      readonly vocabulary: Vocabulary;
+      readonly scripted: number | null;
+    },
   ) {
     const { challenge } = scene;
     this.#scene = scene;
     this.#challenge = challenge;
-    this.#commandsLeft = commandsOfScript(scene);
+    this.#scripted = context.scripted;
     this.#world = context.world;
     const { names, functions } = context.vocabulary;
     this.#vocabulary = {
@@ -135,12 +150,21 @@ export class Referee {
     this.#never = challenge.never.map(({ when }) => this.#parse(when));
     const before = challenge.moment?.before;
     this.#momentEnd = before === undefined ? null : this.#parse(before);
-    this.#attempt = { ...NEW_ATTEMPT, goals: challenge.goals.map(() => null) };
+    this.#attempt = this.#newAttempt(0);
+  }
+
+  #newAttempt(scripted: number): ChallengeAttempt {
+    return { ...NEW_ATTEMPT, scripted, goals: this.#challenge.goals.map(() => null) };
+  }
+
+  /** Declares that the commands so far are the whole script. */
+  endScript(): void {
+    this.#scripted = this.#attempt.scripted;
   }
 
   /** Whether the script has issued its last command. All later commands count as the student's. */
   get hasBegun(): boolean {
-    return this.#commandsLeft === 0;
+    return this.#attempt.scripted === this.#scripted;
   }
 
   /** The state of the attempt. Every change creates a new object, so callers can compare by identity. */
@@ -154,21 +178,36 @@ export class Referee {
    */
   dueAt(): number | null {
     const { goals, failed, endsAt } = this.#attempt;
-    const unmetGoals = this.#goals.filter((_, i) => goals[i] === null);
-    if (failed !== null || unmetGoals.length === 0) return null;
-    const holdAt = (ms: number, conditions: readonly Expression[]): boolean[] => {
-      const later = { ...this.#vocabulary, names: { ...this.#vocabulary.names, now: () => ms } };
-      return conditions.map((condition) => this.#holds(condition, later));
-    };
-    let early = Math.floor(this.#world.at / 1000);
-    let late = Math.min(early + LONGEST_COUNTDOWN, Math.floor(endsAt ?? Infinity));
-    if (holdAt(late, unmetGoals).includes(false)) return null;
+    if (failed !== null || !goals.includes(null)) return null;
+    const now = Math.floor(this.#world.at / 1000);
+    const limit = Math.min(now + LONGEST_COUNTDOWN, Math.floor(endsAt ?? Infinity));
+    const times: number[] = [];
+    for (const [i, goal] of this.#goals.entries()) {
+      const time = goals[i] === null ? this.#firstHoldsAt(goal, now, limit) : now;
+      if (time === null) return null;
+      const isTooEarly = this.#goalStates[i]?.held === true || time < (times.at(-1) ?? now);
+      if (goals[i] === null && this.#challenge.goals[i]?.then === true && isTooEarly) return null;
+      times.push(time);
+    }
+    const due = Math.max(...times);
+    return this.#never.some((when) => this.#holdsAt(when, due)) ? null : due;
+  }
+
+  /** Finds the first millisecond after `from` at which the condition holds. Returns null if it is false at `to`. */
+  #firstHoldsAt(condition: Expression, from: number, to: number): number | null {
+    if (!this.#holdsAt(condition, to)) return null;
+    let [early, late] = [from, to];
     while (late - early > 1) {
       const middle = Math.floor((early + late) / 2);
-      if (holdAt(middle, unmetGoals).includes(false)) early = middle;
-      else late = middle;
+      if (this.#holdsAt(condition, middle)) late = middle;
+      else early = middle;
     }
-    return holdAt(late, this.#never).includes(true) ? null : late;
+    return late;
+  }
+
+  #holdsAt(condition: Expression, ms: number): boolean {
+    const names = { ...this.#vocabulary.names, now: () => ms };
+    return this.#holds(condition, { ...this.#vocabulary, names });
   }
 
   /** The journal position to display once the challenge is solved, or null while it is unsolved. */
@@ -178,8 +217,11 @@ export class Referee {
 
   get allowance(): Allowance {
     const { allow, budget, rules } = this.#challenge;
+    // `isolate zone=west` is recorded as a partition, which the verb `isolate` would not allow.
+    const zones = allow.includes('isolate') ? zoneNames(this.#world) : [];
     return {
       allow,
+      also: zones.map((zone) => isolationOf(this.#world, zone)),
       rules: rules.flatMap(({ rule }) => ruleIdOf(rule) ?? []),
       rule: this.#attempt.rule,
       actionsLeft: (budget.actions ?? Infinity) - this.#attempt.actions,
@@ -209,10 +251,9 @@ export class Referee {
   take(record: JournalRecord): void {
     const violations = this.#monitor.observe([record]);
     const { at, event } = record;
-    if (this.#commandsLeft > 0) {
-      if (event.type === 'command/given') this.#commandsLeft -= 1;
-      return;
-    }
+    if (!this.hasBegun && event.type === 'command/given') return this.#beginAfterCommand();
+    // While a script is playing, any command may turn out to be its last, so the records after each one are judged.
+    if (!this.hasBegun && this.#scripted !== null) return;
     if (this.#attempt.failed !== null || this.#attempt.solvedAt !== null) return;
     // Loom issues `upgrade` automatically, so it does not count as one of the student's actions.
     if (event.type === 'command/given' && event.command.type !== 'upgrade')
@@ -223,6 +264,13 @@ export class Referee {
     }
     this.#judge(at);
     this.#winningRecord ??= this.#winningRecordAt(record);
+  }
+
+  #beginAfterCommand(): void {
+    this.#attempt = this.#newAttempt(this.#attempt.scripted + 1);
+    this.#goalStates = [];
+    this.#winningRecord = null;
+    this.#instantStart = null;
   }
 
   #winningRecordAt(record: JournalRecord): number | null {
@@ -248,13 +296,12 @@ export class Referee {
       this.#change({ endsAt: (at + limit) / 1000 });
     if (at / 1000 > (this.#attempt.endsAt ?? Infinity))
       return this.#change({ failed: { kind: 'time-over' } });
-    // A goal keeps the time at which it was first met, but an `end` goal is reset to null if it stops holding.
-    const met = this.#attempt.goals.map((metAt, i) => {
-      const goal = this.#goals[i];
-      if (goal === undefined || (metAt !== null && goals[i]?.end !== true)) return metAt;
-      return this.#holds(goal) ? (metAt ?? at / 1000) : null;
-    });
-    if (met.some((each, i) => each !== this.#attempt.goals[i])) this.#change({ goals: met });
+    const holds = (i: number): boolean => this.#holds(must(this.#goals[i], 'a goal'));
+    this.#goalStates = nextGoalStates(goals, this.#goalStates, holds, at / 1000);
+    const met = this.#goalStates.map(({ metAt }) => metAt);
+    const early = this.#goalStates.flatMap(({ isEarly }, i) => (isEarly ? i : []));
+    if (!equalPlain(met, this.#attempt.goals)) this.#change({ goals: met });
+    if (!equalPlain(early, this.#attempt.early)) this.#change({ early });
     const needsQuiet = goals.some(({ end }) => end === true);
     if (met.includes(null) || (needsQuiet && !isQuiet(this.#world))) return;
     const reason = because.find(({ when }) => when === undefined || this.#holds(this.#parse(when)));

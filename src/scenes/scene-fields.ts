@@ -185,7 +185,7 @@ const challenge: FieldDescriptions<ChallengeSource> = {
   solved: () => t('the headline when it is reached: `Two stores led at once.`'),
   because: () => t('why it worked, shown after a win: one text, or a list of reasons'),
   moment: () => t('what the picture shows after a win, if not the instant of the win'),
-  goals: () => t('what has to become true, in any order'),
+  goals: () => t('what has to become true, in any order unless a goal has `then`'),
   never: () => t('what must not happen. The attempt ends there'),
   allow: () =>
     t('the first words of the console lines that may be used, such as `[kill, cut, put]`'),
@@ -200,6 +200,7 @@ const goal: FieldDescriptions<GoalSource> = {
   text: () => t('the goal in words'),
   when: () => t('its condition. It counts as soon as it was true once'),
   end: () => t('`true`: it is checked off only while it holds, and must still hold in the end'),
+  then: () => t('`true`: it counts only if it becomes true after the goal before it is met'),
 };
 
 const reason: FieldDescriptions<ReasonSource> = {

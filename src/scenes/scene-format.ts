@@ -287,7 +287,7 @@ export interface ChallengeSource {
   readonly moment?: WinningMoment;
   readonly goals: readonly GoalSource[];
   /** The attempt fails as soon as one of these conditions holds. */
-  readonly never?: readonly Omit<GoalSource, 'end'>[];
+  readonly never?: readonly Omit<GoalSource, 'end' | 'then'>[];
   /** The console commands that the student may use, each named by its first word. */
   readonly allow: readonly string[];
   /** The rules or mutations, such as M01, from which the student may pick one to break. */
@@ -315,6 +315,8 @@ export interface GoalSource {
    * goals are met and the cluster has settled.
    */
   readonly end?: true;
+  /** With `then`, the goal counts only if its condition becomes true while the previous goal is met. */
+  readonly then?: true;
 }
 
 export interface ReasonSource {
@@ -417,7 +419,3 @@ export const linesWait = ({ format, manualTime }: Scene): boolean =>
 /** Whether the scene's steps may be written as a script's are: with waits and story lines, and without `say`. */
 export const tellsStories = ({ format }: Pick<Scene, 'format'>): boolean =>
   format !== FIRST_SCENE_FORMAT;
-
-/** Returns the number of commands that the scene itself issues. In a challenge, all later commands are the student's. */
-export const commandsOfScript = ({ steer, script }: Scene): number =>
-  [...steer, ...script.flatMap((step) => step.do)].length;

@@ -292,6 +292,7 @@ const step = v.strictObject({
 });
 
 const goal = { text: words(120), when: line };
+const goalFlag = v.exactOptional(v.boolean(() => t('must be true or false')));
 const attempts = v.pipe(
   v.array(
     v.pipe(
@@ -327,12 +328,13 @@ const challenge = v.strictObject({
   goals: v.pipe(
     v.array(
       v.pipe(
-        v.strictObject({
-          ...goal,
-          end: v.exactOptional(v.boolean(() => t('must be true or false'))),
-        }),
-        // Drop `end: false`. It is the default, so writing it out must not change the scene's revision.
-        v.transform(({ end, ...rest }) => (end === true ? { ...rest, end } : rest)),
+        v.strictObject({ ...goal, end: goalFlag, then: goalFlag }),
+        // Drop `false`. It is the default, so writing it out must not change the scene's revision.
+        v.transform(({ end, then, ...rest }) => ({
+          ...rest,
+          ...(end === true && { end }),
+          ...(then === true && { then }),
+        })),
       ),
     ),
     v.minLength(1, () => t('is empty. A challenge needs a goal')),

@@ -20,7 +20,7 @@ import { ruleLinkProblem } from './rule-link.ts';
 import { namesRead } from './scene-bindings.ts';
 import { refProblem } from './scene-refs.ts';
 import { boundNames, plainText, textSpansOf, textProblem } from './scene-words.ts';
-import { ScriptChecker, nodeOfJoin, nodesJoinedBy, replicasTunedBy } from './script-check.ts';
+import { ScriptChecker, nodesJoinedBy } from './script-check.ts';
 import { VERBS } from '../lab/console/all.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { mainText, type LocalizedText } from '../language/authored.ts';
@@ -28,7 +28,6 @@ import { t } from '../language/translate.ts';
 import { resolveView, type Picture } from '../projections/pictures/views/names.ts';
 import { steerLines } from './steer-lines.ts';
 import { firstOf } from './validate-figures.ts';
-import { parseNodeId } from '../tikv/ids.ts';
 
 type Problem = FieldProblem | null;
 
@@ -110,37 +109,9 @@ function steerProblem(scene: Scene): Problem {
 const isTry = (line: string): boolean => /^\s*(?:c\d+\s*:\s*)?(?:try|requests)\b/i.test(line);
 
 function setupProblem(scene: Scene): Problem {
-  const { setup = [], script, challenge } = scene;
-  // The student's attempt is found by counting script lines, so each line of a challenge must issue exactly one
-  // command.
-  const hasHiddenLines =
-    setup.length > 0 || script.some((step) => step.setup?.length || step.do.some(isTry));
-  if (challenge !== null && hasHiddenLines)
-    return at(
-      ['challenge'],
-      t(
-        'A scene with a challenge can have neither `setup` nor `try` lines. Write their commands under `do`.',
-      ),
-    );
-  if (challenge !== null && addsStoresByTuning(scene))
-    return at(
-      ['challenge'],
-      t(
-        'In a scene with a challenge, `tune replicas` cannot add stores. Add them first, with `join` lines.',
-      ),
-    );
+  const { setup = [] } = scene;
   const check = new ScriptChecker(nodesIn(scene));
   return firstOf(setup, (line, i) => at(['setup', i], check.line(line, true, true)));
-}
-
-/** A challenge begins after one command for each line of the script, so no line may issue several. */
-function addsStoresByTuning({ cluster, script }: Scene): boolean {
-  const lines = script.flatMap((step) => step.do);
-  const isStore = (node: string): boolean => parseNodeId(node)?.kind === 'store';
-  return lines.some((line, i) => {
-    const joined = lines.slice(0, i).flatMap(nodeOfJoin).filter(isStore);
-    return replicasTunedBy(line) > cluster.stores + joined.length;
-  });
 }
 
 function scriptProblem(scene: Scene): Problem {
@@ -283,7 +254,7 @@ function tryProblem(
       // The values of other variables are unknown until the scene is played.
       const isKnown = boundNames(line).every((name) => Object.hasOwn(firstValues, name));
       const message =
-        lines.text(line) ?? (isKnown ? lines.line(plainText(line, firstValues), true) : null);
+        lines.text(line) ?? (isKnown ? lines.line(plainText(line, firstValues), true, true) : null);
       return at([...place, 'do', i], message);
     });
   for (const [i, handle] of tried.handles.entries()) {
@@ -340,6 +311,11 @@ function challengeProblem({ challenge }: Scene, check: ScriptChecker): Problem {
   const condition = (place: FieldPath, when: string | undefined): Problem =>
     when === undefined ? null : at([...path, ...place], check.expression(when, REFEREE));
   const { goals, never, because, moment, allow, rules, solution, wrong } = challenge;
+  if (goals[0]?.then === true)
+    return at(
+      [...path, 'goals', 0, 'then'],
+      t('The first goal has no goal before it. Put `then` on the goal that must come later.'),
+    );
   return (
     firstOf(Object.entries({ goals, never, because }), ([field, list]) =>
       firstOf<ReasonSource>(list, ({ when }, i) => condition([field, i, 'when'], when)),
@@ -349,7 +325,7 @@ function challengeProblem({ challenge }: Scene, check: ScriptChecker): Problem {
     firstOf(rules, ({ rule }, i) => at([...path, 'rules', i, 'rule'], ruleProblem(rule))) ??
     firstOf(Object.entries({ solution, wrong }), ([field, attempts]) =>
       firstOf(attempts, (lines, i) =>
-        firstOf(lines, (line, j) => at([...path, field, i, j], check.line(line, true))),
+        firstOf(lines, (line, j) => at([...path, field, i, j], check.line(line, true, true))),
       ),
     )
   );

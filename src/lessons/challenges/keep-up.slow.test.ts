@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { cellStatus } from '../../grading/gradebook.ts';
 import { writeHandIn } from '../../grading/hand-in.ts';
-import { attemptWith } from '../../scenes/check-scene.ts';
+import { attemptWith } from '../../scenes/play-attempt.ts';
 import { playScene } from '../../scenes/play-scene.ts';
 import { challengesNamed, graded, markerOf } from '../../testing/fixtures/graded.ts';
 import { sceneOf } from '../../testing/harness/drivers/figure-runs.ts';

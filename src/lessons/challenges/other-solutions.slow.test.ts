@@ -4,7 +4,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { attemptWith } from '../../scenes/check-scene.ts';
+import { attemptWith } from '../../scenes/play-attempt.ts';
 import { readBuiltIn } from '../read-built-in.ts';
 
 interface Alternatives {

@@ -1,7 +1,7 @@
 // Plays a stored lesson with all its branches: the run for each answer option, each position of its draggable controls,
 // and each attempt at its challenge.
 
-import { attemptIn } from '../../scenes/check-scene.ts';
+import { attemptIn } from '../../scenes/play-attempt.ts';
 import { playScene } from '../../scenes/play-scene.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import { forkOf, playMoves } from '../../scenes/scene-try.ts';

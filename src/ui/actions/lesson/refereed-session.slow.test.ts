@@ -44,6 +44,7 @@ async function openChallenge(id: string) {
   await script.begin();
   for (const step of scene.script) expect((await script.next()).ok, step.id).toBe(true);
   await worker.fence();
+  referee.endScript();
   const session = refereedSession({ worker, referee });
   const run = (line: string) => session.run(line) as Promise<RunAnswer>;
   return { session, source, run, referee, program: caller.call };

@@ -210,6 +210,7 @@ async function playTo(
 /** Replays the given number of steps on the thread's cluster, without changing the page's scene state. */
 export async function replayScene(thread: Thread, scene: Scene, stepCount: number) {
   thread.source.lookBack.backToNow();
+  thread.referee?.beginScript();
   const begun = await thread.worker.begin(scene);
   if (!begun.ok) throw new Error(begun.reason);
   thread.worker.pace = 'fast';
@@ -233,6 +234,7 @@ async function settleAt(
   thread.clockAfterStep = await thread.worker.standing();
   const { script, challenge } = runOf(thread).scene;
   if (challenge !== null) await thread.worker.fence();
+  if (steps.length === script.length) thread.referee?.endScript();
   // If the last step answered a question, hold back the next question until the user presses “Next”.
   const mayAsk = (steps.at(-1)?.answer ?? null) === null || thread.steppedBack;
   update(thread, {
@@ -343,6 +345,9 @@ function play(thread: Thread, actor: Actor): void {
     // A key press just as the step ends was meant for this step, not the next one.
     update(thread, { hasJustEnded: wallClock.now() - began > LONG_MS });
     postpone(PAUSE_MS, () => update(thread, { hasJustEnded: false }));
+    // Replay the script if the user acted during its last step, or the referee would take that for the script's work.
+    if (scene.challenge && done + 1 === scene.script.length && threadState(thread).touched)
+      return playTo(thread, scene, done + 1);
     await settleAt(thread, result.ok ? [...steps, result] : steps, result.ok ? null : result);
     // The step pauses time when it ends, but a user who acted in the meantime is still watching the effect.
     if (threadState(thread).touched) thread.worker.session.play();

@@ -3,7 +3,7 @@
 import { useEffect, type ReactNode } from 'react';
 import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
 import { t } from '../../../language/translate.ts';
-import { attemptFailureWords } from '../../../scenes/attempt.ts';
+import { attemptFailureWords, earlyGoalWords } from '../../../scenes/attempt.ts';
 import { sceneText, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
@@ -87,6 +87,11 @@ function Task({ scene, challenge }: Props): ReactNode {
       <h2 className="lesson-head">{sceneText(scene, challenge.task)}</h2>
       {failed === null && hasBriefing(scene, challenge) && <Briefing scene={scene} />}
       <Goals goals={challenge.goals} met={goals.map((at) => at !== null)} />
+      {earlyGoalWords(scene, attempt).map((words) => (
+        <p key={words} className="lesson-rule">
+          {words}
+        </p>
+      ))}
       {failed === null ? (
         <>
           <ChallengeCountdown attempt={attempt} />

@@ -1,6 +1,6 @@
 // A challenge's goals, each checked off once it is met.
 
-import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
+import type { Challenge, GoalSource, Scene } from '../../../scenes/scene-format.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';
 import { t } from '../../../language/translate.ts';
 import { Icon } from '../../components/icon.tsx';
@@ -15,12 +15,13 @@ interface GoalsProps {
 
 export function Goals({ goals, met, scene }: GoalsProps) {
   const textOf = useSceneText();
+  const wordsOf = ({ text }: GoalSource): string => (scene ? sceneText(scene, text) : textOf(text));
   return (
     <ul className="goals" aria-label={t('Goals')}>
       {goals.map((goal, i) => (
         <li key={i} data-met={met[i] || undefined}>
           <i aria-hidden="true">{met[i] === true && <Icon name="check" />}</i>
-          {scene ? sceneText(scene, goal.text) : textOf(goal.text)}
+          {goal.then ? t('Then: {goal}', { goal: wordsOf(goal) }) : wordsOf(goal)}
           <span className="unseen">{met[i] === true ? t(', done') : t(', not yet')}</span>
         </li>
       ))}

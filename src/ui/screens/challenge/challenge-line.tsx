@@ -22,10 +22,12 @@ const cutInBank = (): string =>
   t('Click a store or a client to cut it off from everyone, or to reconnect it.');
 
 function waitingWords(
-  { goals, failed, solvedAt }: ChallengeAttempt,
+  { goals, early, failed, solvedAt }: ChallengeAttempt,
   playing: boolean,
 ): string | null {
   if (failed !== null || solvedAt !== null) return null;
+  // On a phone, the full explanation below the goals may be out of sight.
+  if (early.length > 0) return t('A goal was true too early. Start again, and keep the order.');
   if (!playing) return t('Time is paused. Your actions take effect when you press Run.');
   return goals.includes(null)
     ? null

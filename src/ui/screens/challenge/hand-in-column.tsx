@@ -12,7 +12,7 @@ import { workOfHandIn } from '../../../grading/work.ts';
 import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
-import { commandsOfScript, type Scene } from '../../../scenes/scene-format.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { BigButton } from '../../components/big-button.tsx';
@@ -36,7 +36,9 @@ export function HandInColumn({ scene, handIn }: Props) {
   const { challenge } = scene;
   const note = diagnosis === undefined ? '' : noteWords(diagnosis);
   if (challenge === null) return null;
-  const studentCommands = handIn.moment.recording.commands.slice(commandsOfScript(scene));
+  // Only the grader knows where the script ends. A run that it could not judge is listed in full.
+  const studentCommands =
+    diagnosis === undefined ? [] : handIn.moment.recording.commands.slice(run?.attempt?.scripted);
   return (
     <section
       className="lesson challenge"

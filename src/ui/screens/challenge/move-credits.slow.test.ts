@@ -9,7 +9,7 @@ import {
   type MoveCredits,
 } from '../../../projections/topics/pd/moves.ts';
 import { measureTraffic } from '../../../projections/topics/traffic/measure.ts';
-import { attemptIn } from '../../../scenes/check-scene.ts';
+import { attemptIn } from '../../../scenes/play-attempt.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';

@@ -8,7 +8,7 @@ import { storyOf } from '../../../projections/explanations/story/story.ts';
 import { series } from '../../../projections/state/format.ts';
 import { AS_USER, type Actor } from '../../../projections/topics/wording/perspective.ts';
 import { attemptFailureWords, type ChallengeAttempt } from '../../../scenes/attempt.ts';
-import { commandsOfScript, type Scene } from '../../../scenes/scene-format.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';
 import { actionsOf, type RunAction } from '../../../sim/actions.ts';
 
@@ -27,7 +27,7 @@ const commandsOf = ({ own }: RunAction): string =>
 export const actionCommands = (scene: Scene, { run }: ReviewedRun): readonly string[] =>
   run === null
     ? (scene.challenge?.solution[0] ?? []).filter((line) => !/^wait\b/.test(line))
-    : actionsOf(run.recording.commands.slice(commandsOfScript(scene))).map(commandsOf);
+    : actionsOf(run.recording.commands.slice(run.attempt.scripted)).map(commandsOf);
 
 /** Describes each action with its sentence from the workbench's event list, or else with its console command. */
 export function actionSentences({ actions, frames }: Film, actor: Actor): string[] {

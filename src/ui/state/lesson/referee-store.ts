@@ -21,6 +21,9 @@ export const useAttempt = create<AttemptState>()(() => ({ attempt: null, winning
 /** The referee for one scene's worker. It keeps its attempt while another screen is shown. */
 export interface RefereeWatcher {
   readonly attempt: () => ChallengeAttempt | null;
+  /** Call these before the cluster is replaced to play the script, and after the script's last step. */
+  readonly beginScript: () => void;
+  readonly endScript: () => void;
   /** Returns the current referee, or one that has seen only the first `records` records. */
   readonly at: (records: number | null) => Referee | null;
   readonly whyForbidden: (world: World, offered: OfferEffects) => string | null;

@@ -12,9 +12,11 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import { publishAttempt, type RefereeWatcher } from './referee-store.ts';
 
 export function watchChallenge(scene: Scene, session: Session): RefereeWatcher {
+  /** How many commands the script issued, or null while it is playing. */
+  let scripted: number | null = null;
   const newReferee = (records: readonly JournalRecord[]) => {
     const lab = new ClusterLab({ loom: '', build: '', dialect: dialectOfScene(scene) });
-    const referee = refereeIn(lab, scene);
+    const referee = refereeIn(lab, scene, scripted);
     lab.take(records);
     return { lab, referee };
   };
@@ -40,6 +42,14 @@ export function watchChallenge(scene: Scene, session: Session): RefereeWatcher {
   });
   return {
     attempt,
+    beginScript: () => {
+      scripted = null;
+    },
+    endScript: () => {
+      current.referee?.endScript();
+      scripted = attempt()?.scripted ?? null;
+      publishAttempt();
+    },
     at: (records) => (records === null ? current : newReferee(keptBefore(records))).referee,
     hasActions: () => (attempt()?.actions ?? 0) > 0,
     whyForbidden,

@@ -1,0 +1,43 @@
+// Checks a challenge for its author. Its sample solutions must solve it, but its `wrong` attempts and doing nothing must
+// not.
+
+import type { FieldPath } from '../lab/syntax/field-path.ts';
+import { paragraph, t } from '../language/translate.ts';
+import { checkVariations, orderRemedy } from './check-variations.ts';
+import { attemptIn } from './play-attempt.ts';
+import { playScene } from './play-scene.ts';
+import type { Scene } from './scene-format.ts';
+import type { SceneFinding } from './scene-warnings.ts';
+
+export async function checkChallenge(
+  scene: Scene,
+  variesSolutions: boolean,
+): Promise<SceneFinding[]> {
+  if (scene.challenge === null) return [];
+  const { solution, wrong } = scene.challenge;
+  const check = async (
+    attempt: string,
+    lines: readonly string[],
+    field: FieldPath,
+  ): Promise<SceneFinding> => {
+    const played = await playScene(scene);
+    const { solved, says } = await attemptIn(played, scene, lines);
+    const remedy = solved && field[0] === 'wrong' ? orderRemedy(scene, played) : null;
+    const outcome = remedy === null ? says : paragraph([t('{text}.', { text: says }), remedy]);
+    return {
+      ok: solved === (field[0] === 'solution'),
+      path: ['challenge', ...field],
+      says: t('{attempt}: {outcome}', { attempt, outcome }),
+    };
+  };
+  const findings: SceneFinding[] = [];
+  for (const [i, lines] of solution.entries())
+    findings.push(await check(t('solution {number}', { number: i + 1 }), lines, ['solution', i]));
+  const canBeSolved = findings.every(({ ok }) => ok);
+  for (const [i, lines] of wrong.entries())
+    findings.push(await check(t('wrong way {number}', { number: i + 1 }), lines, ['wrong', i]));
+  const idle = await check(t('doing nothing'), [], ['goals']);
+  // Variations say nothing new while a solution loses or anything wins.
+  const notes = variesSolutions && canBeSolved && idle.ok ? await checkVariations(scene) : [];
+  return [...findings, idle, ...notes];
+}
