@@ -62,7 +62,7 @@ function hostPalette(hasCluster: boolean): () => void {
     if (document.getElementById(PROMPT_ID) === null) startEarlyLine(text);
     if (where !== 'away' && chosen === undefined) return undefined;
     isNavigating = true;
-    if (routeNow().screen === 'scene') setMode({ tools: true });
+    if (['scene', 'task'].includes(routeNow().screen)) setMode({ tools: true });
     else openWorkbench();
     isNavigating = false;
     return undefined;

@@ -21,6 +21,8 @@ export function placementOf(
   if (!hasCluster || routeKindOf(route) === 'page' || (present === true && !isChallenge))
     return null;
   if (isOnBench(route)) return 'bench';
-  // Omit the palette in tasks and the editor, where a stray key would open the workbench over their controls.
+  // A challenge may need commands that have no button, also when it is homework.
+  if (screen === 'task' && isChallenge) return 'away';
+  // Omit the palette in other tasks and the editor, where a stray key would open the workbench over their controls.
   return screen === 'first' || screen === 'scene' ? 'away' : null;
 }

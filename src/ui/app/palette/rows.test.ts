@@ -178,9 +178,10 @@ test('the palette opens wherever a console or a search belongs', () => {
     placementOf({ screen: 'first' }, around),
     placementOf(scene, around),
     placementOf(scene, challenge),
+    placementOf({ screen: 'task', body: '', task: 'challenge:stop-writes' }, challenge),
     placementOf({ ...scene, tools: true }, challenge),
     placementOf({ screen: 'course' }, alone),
-  ]).toEqual(['away', 'away', 'away', 'bench', 'page']);
+  ]).toEqual(['away', 'away', 'away', 'away', 'bench', 'page']);
   expect([
     placementOf({ screen: 'bench', present: true }, around),
     placementOf({ screen: 'task', body: '', task: 'lesson:elect' }, around),

@@ -1,30 +1,21 @@
 // Renders a challenge's toolbar: the allowed actions, the remaining action budget and the status of the safety checks.
 
-import { Fragment, useMemo, useState } from 'react';
+import { Fragment, useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import { SUGGESTED_KEYS } from '../../../base/people.ts';
 import type { Challenge } from '../../../scenes/scene-format.ts';
-import { plainKind } from '../../../projections/explanations/actions/key-kinds.ts';
 import { recentWrites } from '../../../projections/topics/raft/writes.ts';
 import { violationHeading } from '../../../projections/topics/rules/violation-words.ts';
 import { hasLostEntries } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { sentence } from '../../components/sentence.tsx';
-import { isCustomScene } from '../../state/library/custom-scenes.ts';
+import { BUILT_IN } from '../../../lessons/catalogue.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import {
-  useLive,
-  useModel,
-  useSession,
-  useSessionState,
-  type Live,
-} from '../../state/cluster/live.ts';
-import { act } from '../../actions/tools.ts';
+import { useLive, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
 import { t } from '../../../language/translate.ts';
 import { toolActions } from '../../actions/table/tool-actions.ts';
 import { useActions } from '../../panels/action-bar/use-actions.ts';
@@ -32,8 +23,10 @@ import { pinsNow } from '../../state/view/use-view.ts';
 import { moveWords, readAccounts, startTransfer, tellersOf } from '../../actions/move-money.ts';
 import { CapacityTools } from './capacity-tools.tsx';
 import { ChallengeLine } from './challenge-line.tsx';
+import { KeyTools, send } from './key-tools.tsx';
 import { OperatorConsole } from './operator-console.tsx';
 import { hasBusyStores, usesPdCtl } from './operator-lines.ts';
+import { ReplicaMoves } from './replica-moves.tsx';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
 import { useScreenKind } from '../../components/use-size.ts';
@@ -62,7 +55,7 @@ function requestsOf(world: World, _now: Micros, region: RegionId): readonly Clie
     const value = alone ? '30' : `${Number(lastWrite?.value ?? 0) + 100}`;
     const write = { type: 'put', key, value } as const;
     const reads = alone ? [...new Set([...userKeys.slice(0, 1), ...userKeys.slice(-1)])] : [key];
-    return { client, alone, write, reads, last: lastWrite?.key };
+    return { client, alone, write, reads };
   });
 }
 
@@ -73,15 +66,16 @@ interface ClientRequests {
   readonly write: { readonly type: 'put'; readonly key: string; readonly value: string };
   /** The keys to read. A lone client reads back the student's first and latest writes, so it has none until then. */
   readonly reads: readonly string[];
-  /** The most recently written key. */
-  readonly last: string | undefined;
 }
 
 export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   const session = useSession();
   const { playing } = useSessionState();
   const { allow } = challenge;
-  const isCustom = useScene(({ scene }) => scene !== null && isCustomScene(scene.id));
+  // A custom challenge may come from an assignment or the editor, so it need not be among the stored ones.
+  const custom = useScene(({ scene }) =>
+    BUILT_IN.some(({ id }) => id === scene?.id) ? null : scene,
+  );
   const isCapacity = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
   const { narrow } = useScreenKind();
   const isSolved = useAttempt(({ winningRecord }) => winningRecord !== null);
@@ -109,8 +103,9 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
           <span className="top-line" aria-hidden="true" />
           <Tools allow={allow} />
           {isCapacity && <CapacityTools allow={allow} />}
-          {isCustom && allow.some(isKeyed) && <KeyTools allow={allow} />}
-          <ClientTools allow={isCustom ? allow.filter((verb) => !isKeyed(verb)) : allow} />
+          {custom !== null && allow.includes('operator') && <ReplicaMoves />}
+          {custom !== null && <KeyTools key={custom.id} scene={custom} allow={allow} />}
+          {custom === null && <ClientTools allow={allow} />}
           <BankTools allow={allow} />
           <Budget most={challenge.budget.actions} />
         </>
@@ -135,66 +130,6 @@ function Tools({ allow }: { allow: readonly string[] }) {
       {label}
     </Button>
   ));
-}
-
-const isKeyed = (verb: string): boolean => verb === 'put' || verb === 'get';
-
-type KeyRequest = Extract<ClientRequest, { type: 'put' | 'get' }>;
-
-/** Sends a request for the kind of key that the same line would mean. */
-function send({ session, source }: Live, client: NodeId, plain: KeyRequest): void {
-  const space = plainKind(source.world, plain.key);
-  void act(session, {
-    type: 'request',
-    client,
-    request: { ...plain, ...(space === 'txn' && { space }) },
-  });
-}
-
-/** Renders key and value inputs for custom challenges, which may need any key. Built-in ones use the suggested keys. */
-function KeyTools({ allow }: { allow: readonly string[] }) {
-  const live = useLive();
-  const clients = useModel(requestsOf);
-  const [name, setName] = useState(clients[0]?.last ?? 'ann');
-  const [value, setValue] = useState('1');
-  const key = bytesOf(name.trim());
-  const requests = [
-    { type: 'put', key, value: bytesOf(value.trim()) },
-    { type: 'get', key },
-  ] as const;
-  return (
-    <>
-      <label>
-        {t('Key')}{' '}
-        <input className="input" value={name} onChange={({ target }) => setName(target.value)} />
-      </label>
-      {allow.includes('put') && (
-        <label>
-          {t('Value')}{' '}
-          <input
-            className="input"
-            value={value}
-            onChange={({ target }) => setValue(target.value)}
-          />
-        </label>
-      )}
-      {clients.flatMap(({ client, alone }) =>
-        requests
-          .filter(({ type }) => allow.includes(type))
-          .map((request) => (
-            <Button
-              key={`${client} ${request.type}`}
-              icon={request.type === 'put' ? 'send' : 'eye'}
-              disabled={key === ''}
-              onClick={() => send(live, client, request)}
-            >
-              {alone ? '' : `${client}: `}
-              {request.type === 'put' ? t('Write (context: verb)') : t('Read (context: verb)')}
-            </Button>
-          )),
-      )}
-    </>
-  );
 }
 
 function ClientTools({ allow }: { allow: readonly string[] }) {

@@ -152,7 +152,7 @@ test('each client’s buttons send its own requests, and only one rule is off at
   );
   await page.fill('Key', ' joe ');
   await page.fill('Value', '7');
-  for (const name of ['c2: Write', 'c1: Read', 'c2: Read both']) await page.click(name);
+  for (const name of ['c2: Write joe = 7', 'c1: Read joe', 'c2: Read both']) await page.click(name);
   expect(await lastCommands(page, 3)).toEqual(['c2: put joe 7', 'get joe', 'c2: read ann bob']);
 
   await page.click('Compare logs');
