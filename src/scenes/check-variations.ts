@@ -19,7 +19,8 @@ const NOTES_MAX = 4;
 export async function checkVariations(scene: Scene): Promise<SceneFinding[]> {
   const all = untriedVariations(scene);
   const notes: SceneFinding[] = [];
-  let [runs, records] = [0, 0];
+  let runs = 0;
+  let records = 0;
   for (const { index, variation } of all) {
     if (runs === RUNS_MAX || records > RECORDS_MAX || notes.length === NOTES_MAX) {
       const says = t('tried {runs} of {all} variations of the solutions', {
@@ -72,7 +73,8 @@ function noteWords(variation: Variation, number: number, remedy: string | null):
       'solution {number} still wins without {action}. If it should not, add a goal that needs this action, and list the attempt under `wrong`.',
       { number, action: quoted([variation.action]) },
     );
-  const [early, late] = [quoted(variation.early), quoted(variation.late)];
+  const early = quoted(variation.early);
+  const late = quoted(variation.late);
   return paragraph([
     t('solution {number} still wins with {early} before {late}.', { number, early, late }),
     remedy ?? t('If the order matters, give each part a goal, and the later one `then: true`.'),

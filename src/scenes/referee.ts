@@ -196,7 +196,8 @@ export class Referee {
   /** Finds the first millisecond after `from` at which the condition holds. Returns null if it is false at `to`. */
   #firstHoldsAt(condition: Expression, from: number, to: number): number | null {
     if (!this.#holdsAt(condition, to)) return null;
-    let [early, late] = [from, to];
+    let early = from;
+    let late = to;
     while (late - early > 1) {
       const middle = Math.floor((early + late) / 2);
       if (this.#holdsAt(condition, middle)) late = middle;

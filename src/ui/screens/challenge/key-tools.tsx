@@ -39,7 +39,8 @@ export function KeyTools({ scene, allow }: Props): ReactNode {
   const clients = useModel((world) => Object.keys(world.clients), []);
   const own = useMemo(() => ownWrites(scene).slice(0, WRITES_MAX), [scene]);
   const [edits, setEdits] = useState<Partial<OwnWrite>>({});
-  const [mayWrite, mayRead] = [allow.includes('put'), allow.includes('get')];
+  const mayWrite = allow.includes('put');
+  const mayRead = allow.includes('get');
   if (!mayWrite && !mayRead) return null;
   const typed = { key: 'ann', value: '1', ...own[0], ...edits };
   const writes = [typed, ...own.slice(1)].map(({ key, value }) => ({
