@@ -150,7 +150,7 @@ challenge:
   moment: { before: "leader('r1') == null", figure: election }
   goals:
     - { text: Nobody leads, when: "leader('r1') == null" }
-    - { text: A store leads again, when: "leader('r1') != null", end: true }
+    - { text: A store leads again, when: "leader('r1') != null", end: true, then: true }
   never:
     - { text: The value changes, when: "key('ann').value == '0'" }
   allow: [kill, restart, put]
