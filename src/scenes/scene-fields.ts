@@ -88,7 +88,7 @@ const step: FieldDescriptions<StepSource> = {
   setup: () => t('console lines that prepare this step unseen. They may wait'),
   do: () =>
     t(
-      'console lines, such as `put ann 43`. Without `until`, each takes effect before the next. As in a script, `wait`, `expect`, `point`, `hide` and `show` may stand between them',
+      'console lines, such as `put ann 43`. Without `until`, each takes effect before the next. As in a script, `wait`, `expect`, `point`, `hide` and `show` may come between them',
     ),
   until: () => t('time runs until this condition holds, or for a duration such as `500ms`'),
   within: () => t('the scene fails if `until` or a line takes longer. `30s` if you leave it out'),

@@ -138,7 +138,7 @@ export interface StepSource {
   readonly action?: StepAction;
   /** Hidden console lines that prepare the step. They may wait. */
   readonly setup?: readonly string[];
-  /** Console lines. In `loom/2`, they may wait, and a script's `expect`, `point`, `hide` and `show` may stand between them. */
+  /** Console lines. In `loom/2`, they may wait, and a script's `expect`, `point`, `hide` and `show` may come between them. */
   readonly do?: readonly string[];
   readonly until?: string;
   readonly within?: string;

@@ -307,7 +307,7 @@ export function pathOf({ script }: Scene, failed: Pick<StepFailed, 'id' | 'place
   return [...step, ...field];
 }
 
-/** If the scene was read from a script, adds the line's number, and quotes the line as it stands there. */
+/** If the scene was read from a script, adds the line's number, and quotes the line as it is written there. */
 export function withLine<Failure extends PlacedLine>(scene: Scene, failed: Failure): Failure {
   const line = lineAt(sourceLinesOf(scene), pathOf(scene, failed));
   if (line === null) return failed;

@@ -2,6 +2,7 @@
 
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { examplesOf } from '../testing/manual.ts';
 import { checkScene } from './check-scene.ts';
 import { playScene } from './play-scene.ts';
 import type { Scene } from './scene-format.ts';
@@ -33,6 +34,7 @@ const PASSAGES = [
   'pause s2\nwait 700ms\nresume s2',
   'isolate leader\nheal',
   'kill s3\nundo',
+  'pause zone=west\nget a\nresume zone=west',
   'begin\nput x 1\nc2: get x\ncommit',
   'load 20\nwait 1s\nload stop\nsettle',
   'wait until now > 5000',
@@ -89,6 +91,15 @@ test('a step without a sentence has Loom’s headline, in which a key stays text
   const { steps } = await playScene(scene);
   const last = steps.at(-1);
   expect(last?.ok && stepWords(scene, last).title).toContain('c1 read {{$a}} = 1');
+});
+
+test('the manual’s challenge can be appended to the manual’s story', async () => {
+  const examples = examplesOf('scripts.md');
+  const story = examples.find(({ language }) => language === 'loom')?.code ?? '';
+  const challenge = examples.find(({ code }) => code.startsWith('challenge:'))?.code;
+  const findings = await checkScene(lessonOf(`${writeSceneText(lessonOf(story))}${challenge}`));
+  expect(findings.filter(({ ok, isAdvice }) => !ok || isAdvice)).toEqual([]);
+  expect(findings.map(({ says }) => says)).toContain('solution 1: solved in 3 actions');
 });
 
 test('point marks what its expression named at its own line', async () => {

@@ -26,9 +26,11 @@ export function stepOf(
 ): PlacedStep {
   const find = (word: string): PartLine | undefined =>
     part.findLast((line) => isStoryLine(line, word));
-  const [say, chapter, point] = [find('say'), find('title'), find('point')];
+  const say = find('say');
+  const chapter = find('title');
+  const point = find('point');
   const refs = point?.story === undefined ? [] : refsOf(point.story, words);
-  // An expression must be evaluated where its line stands, as in `point leader` before `kill leader`.
+  // An expression must be evaluated at its own line, as in `point leader` before `kill leader`.
   const pointsLate = refs.some((ref) => ref.includes('{'));
   const highlight = pointsLate ? [] : refs;
 

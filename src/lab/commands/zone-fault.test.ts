@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { actionsOf } from '../../sim/actions.ts';
+import { withPds } from '../../sim/cluster-config.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { printCommand } from './print-command.ts';
 import { completions } from '../console/completions.ts';
@@ -21,6 +22,7 @@ const lastAction = (lab: ClusterLab): string | undefined =>
 
 test.each([
   ['kill zone=east', 'kill s3; kill s6'],
+  ['kill zone=west', 'kill s1; kill s4'],
   ['kill s3; kill zone=east', 'kill s6'],
   ['kill s2; kill zone=east; restart zone=east', 'restart s3; restart s6'],
   ['pause zone=east', 'pause s3; pause s6'],
@@ -31,6 +33,26 @@ test.each([
   ['kill s2; kill zone=east; undo', 'restart s6; restart s3'],
 ])('`%s` ends with the one action `%s`', async (lines, expected) => {
   expect(lastAction(await labAfter(lines))).toBe(expected);
+});
+
+test.each(['kill', 'pause', 'isolate'])(
+  'a client is served after `%s` of its own zone',
+  async (verb) => {
+    const lab = await labAfter(
+      `put a 1 --txn; wait 2s; ${verb} zone=west; wait 5s; get a; wait 9s`,
+    );
+    expect(lab.evaluate("client('c1').last.value")).toMatchObject({ value: '1' });
+  },
+);
+
+test('a member of a PD group fails with its zone', async () => {
+  const settings = withPds({ 'network.zones': 3 }, 3);
+  const lab = await labOf(1, { stores: 3, clients: 1, settings });
+  await runAll(lab, ['wait 3s', 'kill zone=west']);
+  expect(lastAction(lab)?.split('; ').toSorted()).toEqual([
+    expect.stringMatching(/^kill pd/),
+    'kill s1',
+  ]);
 });
 
 test('an isolated zone keeps the links within it', async () => {
@@ -45,7 +67,7 @@ test.each([
   ['partition zone=north|s1', 'There is no zone north. Zones: west, central, east.'],
   ['kill rack=a', '`rack=a` is not a zone. Write it like zone=east.'],
   ['kill zone east', '`zone` is not a zone. Write it like zone=east.'],
-  ['resume zone=east', 'No node in zone east is paused.'],
+  ['resume zone=east', 'No server in zone east is paused.'],
 ])('`%s` is refused', async (line, reason) => {
   expect(await (await labAfter('')).run(line)).toMatchObject({ ok: false, reason });
 });

@@ -12,9 +12,11 @@ import { offerOf } from '../../projections/explanations/actions/offers.ts';
 import type { NodeState } from '../../projections/state/cluster.ts';
 import { series } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
-import { nodesIn, zoneOf } from '../../projections/topics/cluster/zone.ts';
+import { isPdGroup } from '../../projections/topics/cluster/pd-group.ts';
+import { nodesIn } from '../../projections/topics/cluster/zone.ts';
 import type { Command } from '../../sim/command.ts';
 import type { DiskFault } from '../../sim/disk.ts';
+import type { NodeId } from '../../tikv/ids.ts';
 import { printCommand } from './print-command.ts';
 
 /** The verbs that need nothing but a node or a zone. */
@@ -37,28 +39,38 @@ export type PlannedRequest = TryRequest | ZoneFault;
 export const planOf = (world: World, request: PlannedRequest): ActionOffer =>
   request.type === 'zone-fault' ? zoneFaultOffer(world, request) : offerOf(world, request);
 
+/**
+ * Returns the nodes that fail with a zone. Clients are spared, because they show what the cluster can still do. So is a
+ * single PD, which represents a group that would outlive the zone.
+ */
+export const serversIn = (world: World, zone: string): NodeId[] =>
+  nodesIn(world, zone).filter((node) => {
+    const kind = world.nodes[node]?.kind;
+    return kind === 'store' || (kind === 'pd' && isPdGroup(world));
+  });
+
 interface Targets {
   readonly includes: (node: NodeState, world: World) => boolean;
   /** Says that the zone has no such node. */
   readonly none: (zone: string) => string;
 }
 
-const noneRunning = (zone: string): string => t('No node in zone {zone} is running.', { zone });
+const noneRunning = (zone: string): string => t('No server in zone {zone} is running.', { zone });
 
 const TARGETS: Readonly<Record<Exclude<NodeFault['type'], 'isolate'>, Targets>> = {
   kill: { includes: ({ status }) => status === 'up' || status === 'paused', none: noneRunning },
   restart: {
     includes: ({ status }) => status === 'down',
-    none: (zone) => t('No node in zone {zone} is down with its disk intact.', { zone }),
+    none: (zone) => t('No server in zone {zone} is down with its disk intact.', { zone }),
   },
   pause: { includes: ({ status }) => status === 'up', none: noneRunning },
   resume: {
     includes: ({ status }) => status === 'paused',
-    none: (zone) => t('No node in zone {zone} is paused.', { zone }),
+    none: (zone) => t('No server in zone {zone} is paused.', { zone }),
   },
   destroy: {
     includes: ({ status }) => status !== 'destroyed',
-    none: (zone) => t('Every node in zone {zone} is already destroyed.', { zone }),
+    none: (zone) => t('Every server in zone {zone} is already destroyed.', { zone }),
   },
   // Only a store's disk can fill up, so every disk fault is limited to stores.
   disk: {
@@ -79,13 +91,12 @@ export function zoneFaultOffer(
   world: World,
   { zone, fault }: Omit<ZoneFault, 'type'>,
 ): ActionOffer {
-  if (fault.type === 'isolate')
-    return Object.keys(world.nodes).some((node) => zoneOf(world, node) !== zone)
-      ? planWith([isolationOf(world, zone)])
-      : unavailable(t('Every node is in zone {zone}, so no link leaves it.', { zone }));
+  const servers = serversIn(world, zone);
+  if (servers.length === 0) return unavailable(t('Zone {zone} has no store.', { zone }));
+  if (fault.type === 'isolate') return planWith([isolationOf(world, zone)]);
   const { includes, none } = TARGETS[fault.type];
   const commands = Object.values(world.nodes)
-    .filter((node) => zoneOf(world, node.id) === zone && includes(node, world))
+    .filter((node) => servers.includes(node.id) && includes(node, world))
     .map(({ id }): Command => ({ ...fault, node: id }));
   return commands.length === 0 ? unavailable(none(zone)) : planWith(commands);
 }
@@ -93,8 +104,9 @@ export function zoneFaultOffer(
 const planWith = (commands: readonly Command[]): ActionOffer =>
   simplePlan(series(commands.map(printCommand)), commands);
 
-/** Returns the command that cuts a zone off from all other nodes. The links within the zone stay. */
+/** Returns the command that cuts a zone's servers off from all other nodes. The links within the zone stay. */
 export function isolationOf(world: World, zone: string): Command {
-  const others = Object.keys(world.nodes).filter((node) => zoneOf(world, node) !== zone);
-  return { type: 'partition', groups: [nodesIn(world, zone), others], oneWay: false };
+  const servers = serversIn(world, zone);
+  const others = Object.keys(world.nodes).filter((node) => !servers.includes(node));
+  return { type: 'partition', groups: [servers, others], oneWay: false };
 }

@@ -25,8 +25,8 @@ import { EndOfLine, type ArgSlot } from '../syntax/argument-slot.ts';
 import { advisedGroups, verbOf } from './all.ts';
 import { consoleNamesIn } from './world-names.ts';
 import { MESSAGE_KINDS } from '../verbs/network.ts';
-import { takesZone, zoneFaultOffer, type NodeFault } from '../commands/zone-fault.ts';
-import { nodesIn, zoneNames } from '../../projections/topics/cluster/zone.ts';
+import { serversIn, takesZone, zoneFaultOffer, type NodeFault } from '../commands/zone-fault.ts';
+import { zoneNames } from '../../projections/topics/cluster/zone.ts';
 import { WORD_MEANINGS } from './word-meanings.ts';
 import { whyForbidden } from './forbidden.ts';
 import { adviceLimit } from '../../projections/topics/wording/advice.ts';
@@ -268,7 +268,7 @@ function zonesFor({ word = '' }: { type: 'node'; word?: string }, world: World):
     word === 'disk' ? { type: word, fault: { type: 'none' } } : { type: word };
   return zoneNames(world)
     .filter((zone) => zoneFaultOffer(world, { zone, fault }).ok)
-    .map((zone) => ({ text: `zone=${zone}`, means: nodeNames(nodesIn(world, zone)) }));
+    .map((zone) => ({ text: `zone=${zone}`, means: nodeNames(serversIn(world, zone)) }));
 }
 
 const asNode = (text: string): NodeId => (text === 'pd' ? 'pd1' : text);

@@ -1,5 +1,5 @@
 // Parses scripts: text files that describe a cluster and then list console lines. Story lines, such as `say` and
-// `expect`, may stand between them, and so may comments and empty lines.
+// `expect`, may come between them, and so may comments and empty lines.
 //
 //   title A write outlives its leader
 //   stores 5

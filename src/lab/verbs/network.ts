@@ -40,7 +40,7 @@ export const NETWORK_VERBS: readonly Verb[] = [
       paragraph([
         t('Cuts a node off from all other nodes, including clients and PD.'),
         t(
-          'The nodes of an isolated zone still reach each other. To reconnect them: heal zone=east',
+          'The servers of an isolated zone still reach each other. To reconnect them: heal zone=east',
         ),
       ]),
     example: 'isolate s1',

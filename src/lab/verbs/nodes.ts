@@ -46,7 +46,7 @@ export const NODE_VERBS: readonly Verb[] = [
           'Cuts a node’s power. Its memory is gone, and so are writes that were not synced; the rest of its disk stays. With a step, a client dies when its next commit comes there. Steps: {steps}.',
           { steps: series(COMMIT_STEPS) },
         ),
-        t('A zone means all of its nodes, including clients and PD.'),
+        t('A zone means its stores and, if PD has several members, those too. Clients stay up.'),
       ]),
     example: 'kill s1',
     read: (args) => {

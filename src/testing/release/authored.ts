@@ -139,8 +139,12 @@ picture: answers
 script:
   - { id: elect, until: "region('r1').stores.length == 3 && leader('r1') != null && quiet()", say: The stores elect a leader. }
   - id: leads
-    do: put ann 100
-    say: The Region has a leader.
+    chapter: A write
+    do: [put ann 100, wait 100ms, "expect key('ann').value == 100"]
+    picture: bank
+    keys: [ann]
+    say: The Region has a leader, and {{ann}} is written.
+    verbatim: true
 challenge:
   task: Leave the Region without a leader for a while.
   solved: The Region has recovered.

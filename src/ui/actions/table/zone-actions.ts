@@ -1,6 +1,7 @@
 // Defines the actions on a whole zone and on the links between two zones, and those that put a node in a zone.
 
-import { zoneFaultOffer, type PlainFault } from '../../../lab/commands/zone-fault.ts';
+import { serversIn, zoneFaultOffer, type PlainFault } from '../../../lab/commands/zone-fault.ts';
+import { canTalk } from '../../../projections/topics/cluster/reach.ts';
 import { t } from '../../../language/translate.ts';
 import { zonePair, eachWay } from '../../../projections/topics/cluster/zone-words.ts';
 import {
@@ -63,8 +64,9 @@ const FAULTS: readonly (readonly [PlainFault, Action['icon'], (zone: string) => 
 
 /** Returns the faults and repairs that would change the zone now. */
 export function zoneFaultActions(world: World, zone: string): Action[] {
-  const isIsolated = [...zoneNames(world), null].every(
-    (other) => other === zone || areCutApart(world, zone, other),
+  const servers = serversIn(world, zone);
+  const isIsolated = Object.keys(world.nodes).every(
+    (node) => servers.includes(node) || !servers.some((server) => canTalk(world, server, node)),
   );
   const entries = FAULTS.map(([type, icon, label]): [string, ActionDef | null] => {
     const offer = zoneFaultOffer(world, { zone, fault: { type } });

@@ -8,7 +8,7 @@ import { Menu, MenuItem } from '../../../components/menu.tsx';
 import { useLive } from '../../../state/cluster/live.ts';
 import { t } from '../../../../language/translate.ts';
 import { nodeNames } from '../../../../projections/state/format.ts';
-import { nodesIn } from '../../../../projections/topics/cluster/zone.ts';
+import { serversIn } from '../../../../lab/commands/zone-fault.ts';
 import { zonePair } from '../../../../projections/topics/cluster/zone-words.ts';
 import { challengeBan } from '../../../state/lesson/referee-store.ts';
 import type { ZoneMenuProps } from '../parts/picture-shape.ts';
@@ -36,7 +36,7 @@ function Items({ a, b, onlyFaults }: Omit<ZoneMenuProps, 'opener'>): ReactNode {
   );
   return (
     <>
-      {a === b && <Heading>{nodeNames(nodesIn(world, a))}</Heading>}
+      {faults.length > 0 && <Heading>{nodeNames(serversIn(world, a))}</Heading>}
       {faults}
       {(a !== b || links.length > 0) && (
         <Heading>{t('Links {zones}', { zones: zonePair(a, b) })}</Heading>
