@@ -39,7 +39,7 @@ test.each(['kill', 'pause', 'isolate'])(
   'a client is served after `%s` of its own zone',
   async (verb) => {
     const lab = await labAfter(
-      `put a 1 --txn; wait 2s; ${verb} zone=west; wait 5s; get a; wait 9s`,
+      `put a 1 --txn; wait 2s; ${verb} zone=west; wait 5s; get a --txn; wait 9s`,
     );
     expect(lab.evaluate("client('c1').last.value")).toMatchObject({ value: '1' });
   },
