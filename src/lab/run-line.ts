@@ -27,14 +27,14 @@ import type { Tuning } from '../tikv/tuning.ts';
 export const runLine = (lab: LabCore, line: string, allowance?: Allowance): Promise<RunAnswer> =>
   lab.waits.finish(() => beginLine(lab, line, allowance));
 
-/** Runs a line from a scene's `setup`, and tags its command so that the event narration and the lesson do not mention it. */
+/** Runs a line from a scene's `setup`, and tags its commands so that the event narration and the lesson do not mention them. */
 export async function runSetupLine(
   lab: LabCore,
   line: string,
   isOpening: boolean,
 ): Promise<RunAnswer> {
   const read = readLine(line, lab.names(), lab.edition);
-  if (!read.ok || read.action.type !== 'command') return runLine(lab, line);
+  if (!read.ok || read.action.type !== 'command') return runAsSetup(lab, line);
   const { command } = read.action;
   if (command.type === 'tune') return giveTuning(lab, command, isOpening);
   if (!isOpening) return lab.give(command, { mark: { role: 'setup' } });
@@ -44,6 +44,17 @@ export async function runSetupLine(
     lab.dialect.convertsSamples &&
     !isInTransaction(lab.world, command.client);
   return lab.give(command, { mark: { role: isSample ? 'sample' : 'setup', isOpening } });
+}
+
+/** Runs a line that may issue several commands, such as `try` or `undo`. */
+async function runAsSetup(lab: LabCore, line: string): Promise<RunAnswer> {
+  const { marksAsSetup } = lab;
+  lab.marksAsSetup = true;
+  try {
+    return await runLine(lab, line);
+  } finally {
+    lab.marksAsSetup = marksAsSetup;
+  }
 }
 
 /** Gives a scene's `tune` command as setup, after the commands that add the stores that it needs. */

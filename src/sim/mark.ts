@@ -61,6 +61,18 @@ export const isSetup = ({ mark }: Marked): boolean =>
 export const isUnseen = (marked: Marked): boolean =>
   isSetup(marked) || marked.mark?.isOpening === true;
 
+/**
+ * Turns a command's mark into that of hidden work, which belongs to no action. Any other role stays, because it decides
+ * which keys convert later.
+ */
+export function asSetup({ role = 'setup', isOpening, step }: Mark = {}): Mark {
+  return {
+    role,
+    ...((isOpening || role === 'sample') && { isOpening: true }),
+    ...(step && { step }),
+  };
+}
+
 /** Checks whether the run was started from the home screen, which writes the sample keys first. */
 export const opensWithSamples = ([first]: readonly Marked[]): boolean =>
   first?.mark?.isOpening === true && first.mark.role !== 'setup';

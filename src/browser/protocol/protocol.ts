@@ -166,6 +166,8 @@ export interface ConductorCalls
   run(line: string, allowance?: Allowance): ReturnType<PageLab['run']>;
   /** Runs one line of a scene's `setup`. */
   runSetup(line: string, isOpening: boolean): ReturnType<PageLab['run']>;
+  /** While this is on, every command is marked as setup. */
+  markAsSetup(isOn: boolean): void;
   'playground.rejoin': PlaygroundCalls['rejoin'];
   'playground.pause': PlaygroundCalls['pause'];
   'playground.hold': PlaygroundCalls['hold'];
@@ -189,6 +191,7 @@ export function crashFallbacks(reason: string) {
     dismiss: undefined,
     skipRerun: undefined,
     hurry: undefined,
+    markAsSetup: undefined,
     cancel: undefined,
     bind: undefined,
     heard: undefined,

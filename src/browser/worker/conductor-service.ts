@@ -294,6 +294,8 @@ class ConductorService {
           const { runSetupLine } = await import('./lazy-code.ts');
           return runSetupLine(lab, line, isOpening);
         }, noCluster().run),
+      markAsSetup: (isOn) =>
+        this.#withLab(async ({ lab }) => void (lab.marksAsSetup = isOn), undefined),
       until: (expression, options) =>
         this.#withLab(({ lab }) => lab.until(expression, options), noCluster().until),
       reach: (expression, options) => this.#reach(expression, options),

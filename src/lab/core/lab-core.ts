@@ -5,6 +5,7 @@
 // inputs, and their commands are recorded at that point. Programs, which may have several calls in progress, go through
 // client/program.ts.
 
+import { asSetup } from '../../sim/mark.ts';
 import { isDrawnFrom, type FigureRun } from '../../projections/pictures/figures/kit/run.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { refusalWords } from '../../projections/topics/commands/refusal-words.ts';
@@ -106,6 +107,8 @@ export class LabCore {
   } | null = null;
   /** Whether the page should get the records of the current call in a single batch. */
   isUnseen = false;
+  /** Whether commands are hidden work, as in a lesson's `setup` or a demo's `unseen`. */
+  marksAsSetup = false;
   /** The remote cluster that this lab mirrors, or null if it runs its own. */
   upstream: Upstream | null = null;
   /** The engine version, which affects how console lines are parsed. */
@@ -331,7 +334,8 @@ export class LabCore {
 
   /** Like `give`, for a caller that is already inside `serve`. */
   async giveInTurn(command: Command, options: IssueOptions): Promise<RunAnswer> {
-    const { mark, inLanguage = (write) => write() } = options;
+    const { inLanguage = (write) => write() } = options;
+    const mark = this.marksAsSetup ? asSetup(options.mark) : options.mark;
     const refusal = inLanguage(() => this.#refusalOf(command));
     if (refusal !== null) return lineRefused(refusal, this.now());
     // Engine version 1 accepts a command that exceeds a limit, with a warning. Later versions have rejected it by now.

@@ -28,6 +28,7 @@ import { operatorOn, transfersTo } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
 import { hasSetupName } from '../topics/attempts/attempt.ts';
 import { attemptsOf, txnOf } from '../topics/transactions/transaction.ts';
+import { followsHiddenWork, isHiddenEffect, isHiddenWork } from './fold-hidden.ts';
 import { isNewer } from './fold-region.ts';
 import { leaderGap } from '../topics/raft/succession.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
@@ -41,23 +42,28 @@ export function putActivity(
   at: Micros,
   facts: ActivityFacts,
   earlier?: ActivityItem,
+  isHidden = isHiddenEffect(world, at, facts),
 ): void {
   const activity: Writable<World['history']> = own(world, world, 'history');
-  if (earlier !== undefined) activity.splice(activity.lastIndexOf(earlier), 1);
-  const count = (earlier?.count ?? 0) + 1;
-  activity.push({ ...facts, at, record: world.records - 1, action: world.deeds.actions, count });
+  // A hidden event must not take an item that was told out of the story.
+  const merged = isHidden && !earlier?.isHidden ? undefined : earlier;
+  if (merged !== undefined) activity.splice(activity.lastIndexOf(merged), 1);
+  const count = (merged?.count ?? 0) + 1;
+  const place = { at, record: world.records - 1, action: world.deeds.actions };
+  activity.push({ ...facts, ...place, count, ...(isHidden && { isHidden }) });
   if (activity.length > ACTIVITY_KEPT) activity.shift();
 }
 
 /** Finds the item of this kind that a new event should be merged into. */
 export function mergeableItem<Type extends ActivityItem['type']>(
-  { history: activity }: World,
+  world: World,
   type: Type,
   matches: (item: ItemOf<Type>) => boolean = () => true,
 ): ItemOf<Type> | undefined {
-  const found = activity.findLast(
+  const found = world.history.findLast(
     (item) => item.type === 'single' || (item.type === type && matches(item as ItemOf<Type>)),
   );
+  if (found?.isHidden && !followsHiddenWork(world, world.at)) return undefined;
   return found?.type === type ? (found as ItemOf<Type>) : undefined;
 }
 
@@ -97,8 +103,9 @@ const NO_SETUP: SingleEvent & { type: 'setup' } = {
 /** Merges the commands that prepare the cluster for one user action into a single activity item. */
 export function noteSetup(world: World, at: Micros, command: Command, mark: Mark = {}): void {
   const item = mergeableItem(world, 'single');
-  const earlier =
-    item?.single.type === 'setup' && (mark.isOpening || item.at === at) ? item.single : NO_SETUP;
+  const isHidden = isHiddenWork(mark);
+  const isSame = !isHidden && (mark.isOpening || item?.at === at);
+  const earlier = item?.single.type === 'setup' && isSame ? item.single : NO_SETUP;
   const setup = { ...earlier };
   if (command.type === 'join' || command.type === 'restart')
     setup.started = [...setup.started, command.node];
@@ -108,11 +115,8 @@ export function noteSetup(world: World, at: Micros, command: Command, mark: Mark
   } else return;
   const activity: Writable<World['history']> = own(world, world, 'history');
   if (earlier !== NO_SETUP && item !== undefined) activity.splice(activity.lastIndexOf(item), 1);
-  putActivity(world, at, {
-    type: 'single',
-    topic: setup.converted.length > 0 ? 'convert' : 'setup',
-    single: setup,
-  });
+  const topic = setup.converted.length > 0 ? 'convert' : 'setup';
+  putActivity(world, at, { type: 'single', topic, single: setup }, undefined, isHidden);
 }
 
 function isTheLeader(world: World, node: NodeId): boolean {

@@ -22,6 +22,26 @@ export function foldMarked(world: World, op: number, request: ClientRequest, mar
     samples.converted = withKeys(samples.converted, [request.key]);
 }
 
+/** Tracks which of a new cluster's keys are still only samples. Converting a key does not count as using it. */
+export function foldSampleUse(world: World, request: ClientRequest, mark: Mark = {}): void {
+  const { unused } = world.samples;
+  if (mark.isOpening && mark.role !== 'setup') {
+    const samples = own(world, world, 'samples');
+    samples.given = withKeys(samples.given, keysCreatedBy(request));
+    samples.unused = withKeys(unused, keysCreatedBy(request));
+  } else if (unused.length > 0 && mark.role !== 'convert') {
+    const used = keysNamedBy(request);
+    if (used.some((key) => unused.includes(key)))
+      own(world, world, 'samples').unused = unused.filter((key) => !used.includes(key));
+  }
+}
+
+function keysNamedBy(request: ClientRequest): readonly Bytes[] {
+  if (request.type === 'move') return [request.from, request.to];
+  if ('keys' in request) return request.keys;
+  return 'key' in request ? [request.key] : keysCreatedBy(request);
+}
+
 /** Marks sample keys as converted once their raw copies are deleted, so a conversion can resume after a reload. */
 export function foldConverted(world: World, client: NodeId): void {
   const request = world.clients[client]?.ended.at(-1)?.request;

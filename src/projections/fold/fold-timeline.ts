@@ -16,6 +16,7 @@ import {
   type WriteMark,
 } from '../state/timeline.ts';
 import type { World } from '../state/world.ts';
+import { followsHiddenWork } from './fold-hidden.ts';
 import { isSetup, type Mark } from '../../sim/mark.ts';
 import { storesOf } from '../topics/cluster/selectors.ts';
 import { canTalk } from '../topics/cluster/reach.ts';
@@ -137,6 +138,7 @@ export function markStores(world: World, at: Micros): void {
 /** Adds one mark for each boundary between adjacent parts. The last part keeps the Region's id. */
 export function markSplit(world: World, at: Micros, event: SplitEvent, cause: SplitCause): void {
   const { region, index, from: before } = event;
+  const isHidden = followsHiddenWork(world, at) && !cause.isFull && !cause.byLoad;
   const inOrder = event.regions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
   for (const [i, part] of inOrder.entries()) {
     const left = inOrder[i - 1];
@@ -144,6 +146,6 @@ export function markSplit(world: World, at: Micros, event: SplitEvent, cause: Sp
     if (left === undefined || key === null) continue;
     const parts = [left, part] as const;
     const mark = { at, region, made: left.id, key, index, before, parts };
-    addMark(ownMarks(world, 'splits'), { ...mark, ...cause });
+    addMark(ownMarks(world, 'splits'), { ...mark, ...cause, ...(isHidden && { isHidden }) });
   }
 }

@@ -7,6 +7,7 @@ import type { ClientEvent } from '../../tikv/client/event.ts';
 import { isPdNode, PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { EventOfType, JournalRecord, LoomEvent } from '../../sim/record.ts';
+import { foldHidden } from './fold-hidden.ts';
 import { isSetupOp } from '../state/samples.ts';
 import { foldPlainWrite, foldCall, foldClient, foldLookup, foldServed } from './fold-clients.ts';
 import { foldUserCommand, foldProposed, foldQueued, foldSaved } from './fold-user-commands.ts';
@@ -20,7 +21,13 @@ import {
   foldTimestamps,
   foldVersions,
 } from './fold-mvcc.ts';
-import { foldConverted, foldKindWritten, foldMarked, foldRawDuplicates } from './fold-samples.ts';
+import {
+  foldConverted,
+  foldKindWritten,
+  foldMarked,
+  foldSampleUse,
+  foldRawDuplicates,
+} from './fold-samples.ts';
 import { foldAbandoned, foldTransactions, foldTxnKeys } from './fold-transactions.ts';
 import {
   noteClient,
@@ -111,6 +118,7 @@ function foldCommand(
   const { command, op } = event;
   logCommand(world, event, mark);
   foldUserCommand(world, { at, record: n, command, op }, mark);
+  foldHidden(world, at, command, mark);
   if (mark?.isOpening || isSetup({ mark })) noteSetup(world, at, command, mark);
   else noteCommand(world, at, command);
   foldUndo(world, command);
@@ -121,6 +129,7 @@ function foldCommand(
   foldHolds(world, command);
   // Skip PD commands, because PD may reject a store's new labels. The store changes zones only on `pd/store-changed`.
   if (command.type !== 'pd') foldGeography(world, geographyAfter(world.geography, command));
+  if (command.type === 'request') foldSampleUse(world, command.request, mark);
   if (mark !== undefined && command.type === 'request' && op !== null)
     foldMarked(world, op, command.request, mark);
 }

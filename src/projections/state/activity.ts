@@ -227,6 +227,8 @@ export type ActivityItem = ActivityFacts & {
   readonly action: number;
   /** The number of events merged into this item. */
   readonly count: number;
+  /** Whether hidden work caused it. The story and the headline leave it out, and “Why?” may still cite it. */
+  readonly isHidden?: boolean;
 };
 
 export type ItemOf<Type> = ActivityItem & { readonly type: Type };

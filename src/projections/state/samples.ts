@@ -3,17 +3,23 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
-import type { RegionId } from '../../tikv/ids.ts';
+import type { Micros, RegionId } from '../../tikv/ids.ts';
 
 export interface SampleKeys {
   /** The sample keys that are still raw. */
   readonly raw: readonly Bytes[];
   /** The sample keys that were made transactional. Only a lagging replica still has the raw key. */
   readonly converted: readonly Bytes[];
+  /** The keys that the cluster started with. */
+  readonly given: readonly Bytes[];
+  /** Those of them that no request has named since. */
+  readonly unused: readonly Bytes[];
   /** The operations that Loom ran to prepare the cluster, oldest first. */
   readonly setupOps: readonly number[];
   /** The log entries that `setupOps` produced. */
   readonly setupEntries: readonly EntryPlace[];
+  /** Until this time, events count as the effects of hidden work. */
+  readonly hiddenUntil: Micros;
 }
 
 interface EntryPlace {

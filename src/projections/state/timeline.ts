@@ -61,6 +61,8 @@ export interface SplitMark extends SplitCause {
   readonly made: RegionId;
   /** The split key, as a user key. */
   readonly key: string;
+  /** Set if hidden work asked for the split. */
+  readonly isHidden?: true;
   /** The index of the split's log entry. */
   readonly index: number;
   /** The Region before the split, and its left and right parts. */

@@ -6,7 +6,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { lockExpiry } from '../../pictures/steps/key-stacks.ts';
 import type { TrackedTxn } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import { unitsOf } from '../../topics/attempts/units.ts';
+import { shownUnitsOf } from '../../topics/attempts/units.ts';
 import { verdictWords } from '../../topics/attempts/verdict-words.ts';
 import { verdictOf } from '../../topics/attempts/verdict.ts';
 import { canServe } from '../../topics/cluster/store-status.ts';
@@ -77,7 +77,7 @@ export function stepsHeadline(
   keepsRegions = false,
 ): StepsHeadline | null {
   if (narration.pace !== 'rest' || ALARMS.has(narration.kind)) return null;
-  const units = unitsOf(world);
+  const units = shownUnitsOf(world);
   if (units.every(({ isSetup }) => isSetup)) return invitation(world, keepsRegions);
   // Ignore `continue` commands. They may only finish a paused commit's secondary keys, which the verdict already covers.
   const last = world.deeds.list.findLast(({ command }) => command.type !== 'continue-commit');

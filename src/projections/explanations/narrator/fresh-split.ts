@@ -45,6 +45,7 @@ export function freshSplit({ deeds, timeline }: World, at: Micros): SplitMark | 
   const isAsked = action !== undefined && isSplit(action);
   let held: SplitMark | undefined;
   for (const split of timeline.splits) {
+    if (split.isHidden) continue;
     if (split.at <= (action?.at ?? 0) || (isAsked && !split.isFull && !split.byLoad)) continue;
     if (held === undefined || split.at >= held.at + HEADLINE_TIME) held = split;
   }

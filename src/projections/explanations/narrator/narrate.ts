@@ -134,8 +134,8 @@ export function workStory(world: World, at: Micros): Story | null {
   return last.at < until && !isOutlasted ? story : null;
 }
 
-const changesRegions = ({ type }: ActivityItem): boolean =>
-  type === 'splits' || type === 'merges' || type === 'replica-moves';
+const changesRegions = ({ type, isHidden }: ActivityItem): boolean =>
+  !isHidden && (type === 'splits' || type === 'merges' || type === 'replica-moves');
 
 /** Returns a new headline to replace a finished action's, but only if Regions or their replicas have changed since. */
 function changeAfter(world: World, at: Micros, { narration, until }: Story): Narration | null {
@@ -170,7 +170,7 @@ function fallbackNarration(world: World, at: Micros): Narration {
   if (progressNarration !== null) return progressNarration;
   // Report the newest notable item of the activity list (`history`). A `single` item is one ungrouped event.
   const item = world.history.findLast((each) => {
-    if (each.type === 'single' && each.single.type === 'setup') return false;
+    if (each.isHidden || (each.type === 'single' && each.single.type === 'setup')) return false;
     // Skip rejected votes and prewrites, which are intermediate steps rather than outcomes.
     if (each.type === 'vote-refused' || each.type === 'prewrite-rejected') return false;
     if (loadNarration === null) return last !== undefined || changesRegions(each);

@@ -74,6 +74,7 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
       return { ...OUTCOME, at, record, text: asSentence(violationHeading(name)) };
     });
   for (const item of world.history) {
+    if (item.isHidden) continue;
     const { at, record, action } = item;
     const event = item.type === 'single' ? item.single : item;
     const isInHeadline = claims.some(

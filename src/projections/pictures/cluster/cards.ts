@@ -166,6 +166,8 @@ export interface CardOptions {
   readonly hidesDoom?: boolean;
   /** Shows only the replica's state, with no notes. Set while a lesson asks a question written for another picture. */
   readonly isBare?: boolean;
+  /** Whether unused sample keys are only counted in a range that has other keys. */
+  readonly foldsSamples?: boolean;
 }
 
 const IN_USE = { isInUse: true } as const;
@@ -184,7 +186,10 @@ export function cardsOf(world: World, now: Micros, options: CardOptions): RangeC
     if (!capacity) continue;
     const all = capacity.tiles === 0 ? [] : listedKeys(world, range, options);
     const pendingSplitKeys = splitKeys(world, range.region);
-    const keys = keysThatFit(all, pendingSplitKeys, capacity, options);
+    // A split is shown with all of its keys, because each part gets some of them.
+    const isFolded = options.foldsSamples && pendingSplitKeys.length === 0;
+    const wanted = isFolded ? withoutSamples(world, all, options) : all;
+    const keys = keysThatFit(wanted, pendingSplitKeys, capacity, options);
     const namesakes = keys.filter((key) => isNamesake(world, key));
     const leader = leaderOf(world, range.region) ?? lastLeadership(world, range.region);
     const group = replicasOf(world, range.region);
@@ -238,6 +243,13 @@ function listedKeys(world: World, range: PictureRange, { detail, chosen }: CardO
   if (!name) return storedKeys;
   const lost = { ...name, bound, isLocked: false, isChanging: false, changedAt: 0 };
   return [...storedKeys, lost].toSorted((a, b) => (a.bound < b.bound ? -1 : 1));
+}
+
+/** Leaves out the unused sample keys, unless the range has nothing but samples to show. */
+function withoutSamples(world: World, all: readonly ListedKey[], { chosen }: CardOptions) {
+  const { given, unused } = world.samples;
+  if (all.every(({ key }) => given.includes(key))) return all;
+  return all.filter(({ key, bound }) => !unused.includes(key) || chosen.includes(bound));
 }
 
 /** Removes the details that `options` hides from a tile. */

@@ -5,11 +5,12 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { isEmptyKey } from '../../state/mvcc.ts';
+import { isSetupOp } from '../../state/samples.ts';
 import type { World } from '../../state/world.ts';
 import type { TxnStep } from '../../topics/attempts/attempt.ts';
 import { txnHistoryOf } from '../../topics/attempts/attempts.ts';
 import { fullHistory, type KeyHistory } from '../../topics/attempts/key-histories.ts';
-import { newestOverlap, unitsOf, type WorkUnit } from '../../topics/attempts/units.ts';
+import { newestOverlap, shownUnitsOf, type WorkUnit } from '../../topics/attempts/units.ts';
 import { JUDGED_MAX, verdictOf, type SerialVerdict } from '../../topics/attempts/verdict.ts';
 import { versionsNow } from '../../topics/transactions/key-lookup.ts';
 import { nameWord, tsWord } from '../../topics/transactions/txn-words.ts';
@@ -55,9 +56,9 @@ const STEPS_SHOWN = 60;
 /** Builds the table. A `WorkUnit` is a transaction as the user sees it, and `isSetup` marks one that prepares data. */
 export function stepsTable(world: World, now: Micros, options: StepsTableOptions = {}): StepsTable {
   const { only, older = 0, keysShown = KEYS_SHOWN } = options;
-  const all = unitsOf(world);
+  const all = shownUnitsOf(world);
   const eligible = (options.isNewestOnly ? newestOverlap(all) : all).filter(
-    ({ isSetup, attempts }) => !isSetup || attempts.some(isUserScan),
+    ({ isSetup, attempts }) => !isSetup || attempts.some((attempt) => isUserScan(world, attempt)),
   );
   const units =
     only === undefined
@@ -84,7 +85,8 @@ export function stepsTable(world: World, now: Micros, options: StepsTableOptions
 }
 
 /** Whether an attempt is a scan from the request form, which borrows an internal transaction's timestamp. */
-const isUserScan = ({ steps }: WorkUnit['attempts'][number]): boolean => steps[0]?.does === 'scan';
+const isUserScan = (world: World, { steps: [first] }: WorkUnit['attempts'][number]): boolean =>
+  first?.does === 'scan' && !isSetupOp(world, first.op);
 
 /** Ranks the keys to show: the newest step's, then those that several transactions use, then the most recent. */
 function rankedKeys(world: World, units: readonly WorkUnit[], wanted: readonly Bytes[]): Bytes[] {

@@ -3,6 +3,7 @@
 
 import type { Mode } from '../../../sim/mark.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
+import { isSetupOp } from '../../state/samples.ts';
 import type { World } from '../../state/world.ts';
 import { keysEnded, txnOf } from '../transactions/transaction.ts';
 import { hasSetupName, type TxnAttempt } from './attempt.ts';
@@ -81,6 +82,18 @@ export function unitsOf(world: World): WorkUnit[] {
     if (unit.status !== 'open' && unit.attempts.some(isUnknown)) unit.status = 'unknown';
   }
   return units;
+}
+
+/**
+ * Like `unitsOf`, but a finished unit whose steps were all hidden counts as setup. The buttons must not use this, because
+ * the names that they give to transactions are part of the run.
+ */
+export function shownUnitsOf(world: World): WorkUnit[] {
+  const isHidden = ({ steps }: TxnAttempt): boolean =>
+    steps.length > 0 && steps.every(({ op }) => isSetupOp(world, op));
+  return unitsOf(world).map((unit) =>
+    unit.status !== 'open' && unit.attempts.every(isHidden) ? { ...unit, isSetup: true } : unit,
+  );
 }
 
 /** The unit to which the client's next step belongs, if one is open. */

@@ -158,6 +158,7 @@ function PlannedPicture(props: PlannedProps): ReactNode {
     marksNews,
     hidesDoom,
     isBare,
+    foldsSamples: options.foldsSamples ?? false,
     detail,
     inUse: overview.inUse,
     chosen: attention.keys,

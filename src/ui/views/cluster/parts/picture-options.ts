@@ -26,6 +26,8 @@ export interface PictureOptions {
   readonly leastTiles?: number;
   /** If set, only the listed keys get tiles, even if more would fit. */
   readonly isExcerpt?: boolean;
+  /** Whether unused sample keys are only counted in a range that has other keys. */
+  readonly foldsSamples?: boolean;
   /** The Regions whose columns open if they are narrow. */
   readonly regions?: readonly RegionId[];
   /** Cards that replace the cluster's clients. */
