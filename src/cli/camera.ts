@@ -6,33 +6,59 @@ import type { DemoStage } from '../package/stage.ts';
 import { FRAME_MS, MOTION_MS, Take } from '../package/take.ts';
 import { ExitError } from './exit-error.ts';
 import type { CapturedPicture, FilmSize } from './film-files.ts';
+import type { FilmTimes } from './film-length.ts';
 import type { TerminalProgress } from './progress.ts';
 
 const QUALITY = 90;
 
-/** Measures a film's length by counting frames, without capturing them. Used by `--dry-run`. */
+/** Turns pauses into whole frames. It carries each remainder over, so that rounding does not add up over a film. */
+class HeldFrames {
+  ms = 0;
+
+  add(ms: number): number {
+    const before = Math.round(this.ms / FRAME_MS);
+    this.ms += ms;
+    return Math.round(this.ms / FRAME_MS) - before;
+  }
+}
+
+/** Measures a film's length by counting frames, without capturing them. Used by `--dry-run` and `--length`. */
 export class Stopwatch extends Take {
+  readonly #held = new HeldFrames();
   #frames = 0;
+  #played = 0;
+  #fixed = 0;
+
+  get times(): FilmTimes {
+    return { held: this.#held.ms, played: this.#played * FRAME_MS, fixed: this.#fixed * FRAME_MS };
+  }
 
   override now(): number {
     return Math.round(this.#frames * FRAME_MS);
   }
 
   override async begin({ look }: DemoStage): Promise<void> {
-    if (!look.exact) throw new Error('--dry-run needs open(query, { exact: true }).');
+    if (!look.exact) throw new Error('--dry-run and --length need open(query, { exact: true }).');
   }
 
   override async frame(): Promise<void> {
     this.#frames++;
+    this.#fixed++;
+  }
+
+  override async play(): Promise<void> {
+    this.#frames++;
+    this.#played++;
   }
 
   override async hold(_stage: DemoStage, ms: number): Promise<void> {
-    this.#frames += Math.round(ms / FRAME_MS);
+    this.#frames += this.#held.add(ms);
   }
 }
 
 export class Camera extends Take {
   readonly pictures: CapturedPicture[] = [];
+  readonly #held = new HeldFrames();
   readonly #size: FilmSize;
   readonly #progress: TerminalProgress;
   #stage: DemoStage | null = null;
@@ -88,7 +114,8 @@ export class Camera extends Take {
       await this.#shoot(stage);
       return super.hold(stage, ms);
     }
-    for (let frame = 0; frame < Math.round(ms / FRAME_MS); frame++) {
+    const frames = this.#held.add(ms);
+    for (let frame = 0; frame < frames; frame++) {
       // After three identical frames the page is static, so repeat the last frame instead of capturing it again.
       const [first, ...others] = frame < 3 ? [] : this.pictures.slice(-3);
       if (first && others.every(({ data }) => data === first.data)) this.#addFrame(first.data);

@@ -44,7 +44,6 @@ function setUpFilm() {
     to: join(folder, 'talk'),
     format: 'mp4',
     size: { width: 640, height: 360 },
-    cropsBand: false,
     keepsPictures: false,
   } as const;
   return { folder, pictures, footage, output };

@@ -12,7 +12,6 @@ import {
 import { dirname, join } from 'node:path';
 import { FRAMES_PER_SECOND } from '../browser/protocol/remote.ts';
 import type { Demo } from '../package/demo.ts';
-import { PICTURE_SIZE } from '../package/stage.ts';
 import { plural } from '../projections/state/format.ts';
 import { ExitError, usageError } from './exit-error.ts';
 import { paletteFilter, runFfmpeg } from './ffmpeg.ts';
@@ -43,8 +42,6 @@ export interface FilmOutput {
   /** Null if only the frames are wanted. */
   readonly format: 'mp4' | 'gif' | null;
   readonly size: FilmSize;
-  /** Whether to cut off the caption bar below the picture. */
-  readonly cropsBand: boolean;
   readonly keepsPictures: boolean;
 }
 
@@ -121,10 +118,8 @@ function removeOwnFiles(folder: string): void {
 }
 
 /** Builds ffmpeg's filter chain. A GIF stores only changed pixels, so few colors and no dithering keep it small. */
-function filtersOf({ format, size, cropsBand }: FilmOutput, isExact: boolean): string {
-  const picture = cropsBand
-    ? `crop=${PICTURE_SIZE.width}:${PICTURE_SIZE.height}:0:0`
-    : `scale=${size.width}:${size.height},setsar=1`;
+function filtersOf({ format, size }: FilmOutput, isExact: boolean): string {
+  const picture = `scale=${size.width}:${size.height},setsar=1`;
   if (format === 'mp4') return `fps=${FRAMES_PER_SECOND},${picture},format=yuv420p`;
   return `fps=${isExact ? FRAMES_PER_SECOND / 2 : 20},${picture},${paletteFilter('max_colors=64')}`;
 }

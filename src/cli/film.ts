@@ -7,15 +7,17 @@ import type { Browser } from 'playwright';
 import { inLanguage } from '../language/authored.ts';
 import { BUILT_IN } from '../lessons/catalogue.ts';
 import { builtPage } from '../package/built-page.ts';
-import { Demo } from '../package/demo.ts';
+import { Demo, type Stretch } from '../package/demo.ts';
 import { findChromium } from '../package/find-chromium.mjs';
 import { serveFolder } from '../package/server.ts';
 import { STAGE_SIZE } from '../package/stage.ts';
 import { peekAt, rejectOtherKind } from './read-file.ts';
+import type { Take } from '../package/take.ts';
 import { Camera, Stopwatch } from './camera.ts';
 import { ExitError, orExit, readOptions, usageError } from './exit-error.ts';
 import { hasFfmpeg } from './ffmpeg.ts';
 import { checkFilmFiles, saveFilm, type FilmOutput, type FilmSize } from './film-files.ts';
+import { readLength, stretchTo, type FilmTimes } from './film-length.ts';
 import { film as fourActs } from './films/four-acts.film.mjs';
 import { film as killTheLeader } from './films/kill-the-leader.film.mjs';
 import { film as nothingIsLost } from './films/nothing-is-lost.film.mjs';
@@ -32,13 +34,14 @@ const FILMS = new Map<string, Script>([
 ]);
 const NAMES = [...FILMS.keys()].join(', ');
 
-export const FILM_USAGE = `loom film NAME|FILE [--at ADDRESS] [--dry-run] [--gif] [--no-pictures] [--no-video] [--pace N] [--size WxH] [--theme dark] [--to FILE]
+export const FILM_USAGE = `loom film NAME|FILE [--at ADDRESS] [--dry-run] [--gif] [--length TIME] [--no-pictures] [--no-video] [--pace N] [--size WxH] [--theme dark] [--to FILE]
 
   NAME           a built-in lesson, or a built-in film: ${NAMES}
-  FILE           a lesson file, or a JavaScript module that exports async function film(demo)
+  FILE           a script, a lesson file, or a JavaScript module that exports async function film(demo)
   --at ADDRESS   films a Loom that is on a server
-  --dry-run      renders nothing: prints an exact film’s captions and length, and saves its stills
+  --dry-run      renders nothing: prints each step’s start and duration, and saves the stills
   --gif          writes a looping GIF instead of a video, for a README or a slide
+  --length TIME  sets the pace so that the film is this long, such as 60s or 1m30s
   --no-pictures  deletes the single frames once the video is written
   --no-video     writes only the frames and subtitles, and so needs no ffmpeg
   --pace N       divides the time of captions, titles and rests by N (1)
@@ -52,6 +55,7 @@ const OPTIONS = {
   at: text,
   'dry-run': flag,
   gif: flag,
+  length: text,
   'no-pictures': flag,
   'no-video': flag,
   pace: text,
@@ -59,6 +63,7 @@ const OPTIONS = {
   theme: text,
   to: text,
 };
+const UNSTRETCHED: Stretch = { holds: 1, play: 1, tail: 0 };
 const NAME_HINT = `Name a film (${NAMES}), a lesson, or the file of either.`;
 const NO_FFMPEG =
   'A video needs ffmpeg, and none was found. Install it, or add --no-video to get only the frames.';
@@ -68,16 +73,18 @@ export async function makeFilm(args: string[]): Promise<void> {
   const { name, at, theme = 'light' } = options;
   const pace = Number(options.pace ?? 1);
   if (!(pace > 0)) throw usageError(`--pace must be a number above 0, not ${options.pace}.`);
+  if (options.length !== undefined && options.pace !== undefined)
+    throw usageError('--length sets the pace itself. Use it without --pace.');
+  const length = options.length === undefined ? null : readLength(options.length);
   if (at !== undefined && !(/^https?:/i.test(at) && URL.canParse(at)))
     throw usageError(`--at must be an address such as http://localhost:4173/, not ${at}.`);
   if (theme !== 'light' && theme !== 'dark')
     throw usageError(`--theme must be light or dark, not ${theme}.`);
   if (options['no-video'] && (options.gif || options['no-pictures']))
     throw usageError('--no-video writes only the frames. Use it without --gif and --no-pictures.');
-  const fillsWindow = options.size !== undefined;
   const size = options.size === undefined ? STAGE_SIZE : readSize(options.size);
   const script = await scriptNamed(name);
-  const stem = basename(name).replace(/(\.film)?\.(m?[jt]s|ya?ml|json)$/i, '');
+  const stem = basename(name).replace(/(\.film)?\.(m?[jt]s|ya?ml|json|loom|txt)$/i, '');
   const to = resolve(options.to ?? join('films', stem));
   const format = options['no-video'] ? null : options.gif ? 'gif' : 'mp4';
   if (!options['dry-run']) checkFilmFiles({ to, format });
@@ -88,21 +95,33 @@ export async function makeFilm(args: string[]): Promise<void> {
   try {
     if (format !== null && !options['dry-run'] && !hasFfmpeg()) throw new ExitError(1, NO_FFMPEG);
     served = at === undefined ? await serveFolder(await orExit(builtPage)) : null;
-    const page = await browser.newPage({
-      ...(fillsWindow ? windowFor(size) : { viewport: size }),
-      colorScheme: theme,
-      serviceWorkers: 'block',
-    });
+    const address = served?.address ?? at ?? '';
+    const shoot = async (take: Take, stretch: Stretch): Promise<Demo> => {
+      const page = await browser.newPage({
+        ...windowFor(size),
+        colorScheme: theme,
+        serviceWorkers: 'block',
+      });
+      const setup = { take, stretch, fills: true, folder: dirname(name) };
+      const demo = new Demo(page, address, pace, setup);
+      await play(script, demo, name);
+      if (stretch.tail > 0) await demo.rest(stretch.tail / 1000);
+      return demo;
+    };
+    const measure = async (factor: number): Promise<FilmTimes> => {
+      progress.show(() => 'Measuring the film.');
+      const stopwatch = new Stopwatch();
+      const { page } = await shoot(stopwatch, { ...UNSTRETCHED, play: factor });
+      await page.close();
+      return stopwatch.times;
+    };
+    const stretch = length === null ? UNSTRETCHED : await stretchTo(length, measure);
     const recorder = options['dry-run'] ? new Stopwatch() : new Camera(size, progress);
-    const demo = new Demo(page, served?.address ?? at ?? '', pace, {
-      take: recorder,
-      fills: fillsWindow,
-      folder: dirname(name),
-    });
-    await play(script, demo, name);
+    const demo = await shoot(recorder, stretch);
+    progress.clear();
     if (recorder instanceof Stopwatch) return say(timetable(demo, recorder.now()));
     const { look } = await recorder.end();
-    const { chapters, captions, subtitles } = demo;
+    const { chapters, subtitles } = demo;
     const footage = {
       chapters,
       captions: subtitles,
@@ -110,13 +129,7 @@ export async function makeFilm(args: string[]): Promise<void> {
       length: recorder.now(),
       isExact: look.exact,
     };
-    const output: FilmOutput = {
-      to,
-      size,
-      format,
-      cropsBand: options.gif === true && look.captions && captions.length === 0 && !fillsWindow,
-      keepsPictures: !options['no-pictures'],
-    };
+    const output: FilmOutput = { to, size, format, keepsPictures: !options['no-pictures'] };
     progress.clear();
     if (format !== null)
       console.error(
@@ -141,13 +154,16 @@ async function play(script: Script, demo: Demo, name: string): Promise<void> {
   }
 }
 
-function timetable({ chapters, captions }: Demo, length: number): string {
-  const titles = chapters.map(({ at, title }) => ({ at, words: `# ${title}` }));
-  return [...titles, ...captions, { at: length, words: 'The end' }]
-    .filter(({ words }) => words !== '')
-    .toSorted((a, b) => a.at - b.at)
-    .map(({ at, words }) => `${(at / 1000).toFixed(1).padStart(6)} s  ${words}`)
-    .join('\n');
+/** Lists the steps. Each is a title, or a sentence together with the action that leads up to it. */
+function timetable({ beats }: Demo, length: number): string {
+  const hasRest = length > (beats.at(-1)?.end ?? 0);
+  const steps = hasRest ? [...beats, { end: length, words: '(no caption)' }] : beats;
+  const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`.padStart(8);
+  const rows = steps.map(({ end, words }, i) => {
+    const start = steps[i - 1]?.end ?? 0;
+    return `${seconds(start)}  ${seconds(end - start)}  ${words}`;
+  });
+  return ['   Start  Duration', ...rows, `   Total  ${seconds(length)}`].join('\n');
 }
 
 /** Parses `WxH`. Both dimensions must be even, because H.264 stores color in 2×2 pixel blocks. */
@@ -160,12 +176,9 @@ function readSize(value: string): FilmSize {
   );
 }
 
-/** A height that is tall enough for the filmed page, and gives a whole-number width at 16:9. */
-const WINDOW_HEIGHT = 810;
-
 /** Picks a window size and pixel ratio so that a film has the same layout and relative text size at any resolution. */
 function windowFor({ width, height }: FilmSize): { viewport: FilmSize; deviceScaleFactor: number } {
-  const scale = Math.min(width / STAGE_SIZE.width, height / WINDOW_HEIGHT);
+  const scale = Math.min(width / STAGE_SIZE.width, height / STAGE_SIZE.height);
   const viewport = { width: Math.round(width / scale), height: Math.round(height / scale) };
   return { viewport, deviceScaleFactor: scale };
 }
@@ -180,7 +193,7 @@ async function scriptNamed(name: string): Promise<Script> {
   const { title } = sceneNamed(name);
   const query = new URLSearchParams({ scene: isBuiltIn ? name : resolve(name) });
   return async (demo) => {
-    await demo.open(`?${query}`, { exact: true, captions: false });
+    await demo.open(`?${query}`, { exact: true });
     await demo.chapter(inLanguage(title));
     await demo.toTheEnd();
   };

@@ -17,6 +17,7 @@ const POLL_MS = 60;
 /** How long a lesson's question is shown before its answer. Exact (reproducible) demos use the reading time instead. */
 const QUESTION_SECONDS = 3;
 
+const TITLE_SECONDS = 1.8;
 /** The minimum time that a video pauses on each new headline. */
 const HEADLINE_SECONDS = 1.5;
 
@@ -24,10 +25,20 @@ export interface OpenOptions extends AddressOptions {
   /** If true, only the script advances virtual time, so every recording shows the same run. */
   readonly exact?: boolean;
   /**
-   * By default, captions appear in a bar below the picture. With `headline`, they replace Loom's own text. With false,
-   * they appear only as subtitles.
+   * By default, captions and Loom's own text share a band below the picture. Otherwise Loom's text stays beside the
+   * picture. With `headline`, captions replace it there, and with false they appear only as subtitles.
    */
   readonly captions?: boolean | 'headline';
+}
+
+/** The factors by which a film is made longer or shorter. They do not change the run. */
+export interface Stretch {
+  /** For captions, titles and rests. */
+  readonly holds: number;
+  /** For played virtual time. */
+  readonly play: number;
+  /** The milliseconds to rest at the end, in a film that has no holds to stretch. */
+  readonly tail: number;
 }
 
 interface Setup {
@@ -36,6 +47,7 @@ interface Setup {
   /** Whether the demo fills the browser window. Exact demos always do. */
   readonly fills?: boolean;
   readonly take?: Take;
+  readonly stretch?: Omit<Stretch, 'tail'>;
 }
 
 /** Estimates the reading time of a text. Chinese has no spaces, so two Han characters count as one word. */
@@ -45,13 +57,15 @@ function secondsToRead(text: string, least = 2.5): number {
 }
 
 export class Demo {
-  /** The outer page, which contains Loom's iframe and the caption bar. */
+  /** The outer page, which contains Loom's iframe and the band for words. */
   readonly page: Page;
   /** The chapter titles shown so far. `at` is in milliseconds since the first `open`. */
   readonly chapters: { at: number; title: string }[] = [];
   readonly captions: { at: number; words: string }[] = [];
   /** The subtitle track: all captions, plus the headlines at which the video paused. */
   readonly subtitles: { at: number; words: string }[] = [];
+  /** The titles and sentences that were held for reading, each with the time at which that hold ended. */
+  readonly beats: { end: number; words: string }[] = [];
   readonly #address: string;
   readonly #pace: number;
   readonly #setup: Setup;
@@ -59,6 +73,7 @@ export class Demo {
   readonly #cursor: DemoCursor;
   #opened: DemoStage | null = null;
   #isOffCamera = false;
+  #isUnseen = false;
   #isPointing = false;
   #hasHeadlines = false;
   #lastGist = '';
@@ -91,9 +106,10 @@ export class Demo {
     const params = address.searchParams;
     await serveCustomLesson(this.page, address, folder);
     if (this.#opened !== null) await this.#endCaption();
+    const band = params.get('present') === '0' ? 'ordinary' : 'large';
     this.#opened = await DemoStage.open(this.page, address, {
       exact,
-      captions: captions === true,
+      band: captions === true ? band : null,
       fills: fills || exact,
     });
     this.#hasHeadlines = captions === 'headline';
@@ -101,6 +117,7 @@ export class Demo {
     if (params.has('bank') && !exact)
       await this.see("ops().some(o => o.client == 'c2' && o.ended) && quiet()");
     if (await this.loom.evaluate(() => 'loomRemote' in window)) {
+      await this.#stage.remote('enterStage', captions === true);
       if (params.has('scene') || (await this.#stage.remote('scene'))) await this.#openScene();
       // A screen without a cluster, such as the gradebook, has no view to choose.
       else if (params.get('present') !== '0' && (await this.#stage.showsCluster()))
@@ -109,6 +126,7 @@ export class Demo {
     if (exact) await this.#stage.remote('begin');
     if (exact || params.has('edition') || params.has('api'))
       throwIf(await this.#stage.remote('refusal'));
+    if (this.#isUnseen) await this.#setUnseen(true);
     await this.#write('');
     await this.#take.begin(this.#stage);
   }
@@ -200,9 +218,7 @@ export class Demo {
     if (this.#hasHeadlines && (await largeType.count()) === 0)
       throw new Error("This view has no large type for a headline. Go back with view('auto').");
     await this.#caption(words);
-    if (words !== '' || !this.#isExact) await this.rest(secondsToRead(words));
-    // Show Loom's own text again, because outside an exact demo the cluster keeps changing while the caption stays up.
-    if (!this.#isExact) await this.#stage.voice('all');
+    if (words !== '' || !this.#isExact) await this.#holdWords(words, secondsToRead(words));
   }
 
   /** Shows a title card over the whole picture. In a video, it starts a chapter. */
@@ -212,15 +228,17 @@ export class Demo {
     await this.point();
     this.chapters.push({ at: this.#take.now(), title });
     await this.#write('');
-    await this.#stage.write('h1', title);
-    await this.rest(1.8);
-    await this.#stage.write('h1', '');
+    await this.#stage.title(title);
+    await this.rest(TITLE_SECONDS);
+    this.beats.push({ end: this.#take.now(), words: `# ${title}` });
+    await this.#stage.title('');
   }
 
   /** Pauses the script. Virtual time stops in an exact demo, and otherwise keeps running. A higher pace shortens the pause. */
   async rest(seconds: number): Promise<void> {
     if (this.#isExact) await this.#stage.remote('settle');
-    if (!this.#isOffCamera) await this.#take.hold(this.#stage, (seconds * 1000) / this.#pace);
+    const ms = (seconds * 1000 * (this.#setup.stretch?.holds ?? 1)) / this.#pace;
+    if (!this.#isOffCamera) await this.#take.hold(this.#stage, ms);
   }
 
   /** Highlights entities such as `store:s1` or `key:ann`, until the next `point`, chapter or step. */
@@ -239,35 +257,30 @@ export class Demo {
     if (!this.#hasHeadlines) await this.#endCaption();
     const pace = this.#isHurried ? Infinity : this.#pace;
     if (typeof target === 'string' && (await isHiddenButton(this.#stage, target)))
-      await this.unseen(() => this.#clickOnOrdinaryPage(target));
+      await this.#offCamera(() => this.#clickOnOrdinaryPage(target));
     else await this.#cursor.click(this.#stage, target, pace, () => this.#endCaption());
     // Play any lesson step that the click started.
     if (this.#isExact) await this.#play();
   }
 
-  /** Runs `setup` at full speed, and hides it from viewers. */
+  /** Runs `setup` at full speed, and hides it from viewers. Its commands leave no trace on cards or in Loom's text. */
   async unseen(setup: () => Promise<unknown>): Promise<void> {
-    if (this.#isOffCamera) {
-      await setup();
-      return;
-    }
-    await this.#take.skip(async () => {
-      await this.#opened?.hide(true);
-      this.#isOffCamera = true;
+    const wasUnseen = this.#isUnseen;
+    await this.#offCamera(async () => {
+      await this.#setUnseen(true);
       try {
         await setup();
       } finally {
-        this.#isOffCamera = false;
-        await this.#opened?.hide(false);
+        await this.#setUnseen(wasUnseen);
       }
     });
   }
 
-  /** Saves a `.png` or `.jpg` screenshot of Loom without the caption bar, or only of the element `of`. */
+  /** Saves a `.png` or `.jpg` screenshot of Loom without the band for words, or only of the element `of`. */
   async still(file: string, { of }: { of?: Locator } = {}): Promise<void> {
     await this.#stage.remote('settle');
     if (this.#isExact) await this.#take.finishMotion(this.#stage);
-    const style = 'body, .present-words { opacity: 1 !important }';
+    const style = 'body { opacity: 1 !important }';
     await (of ?? this.page.locator('iframe')).screenshot({ path: file, style });
   }
 
@@ -334,6 +347,29 @@ export class Demo {
     return this.#isOffCamera || this.#pace === Infinity;
   }
 
+  async #setUnseen(isUnseen: boolean): Promise<void> {
+    this.#isUnseen = isUnseen;
+    await this.#opened?.remote('markAsSetup', isUnseen);
+  }
+
+  /** Runs `work` at full speed, and leaves it out of a film. */
+  async #offCamera(work: () => Promise<unknown>): Promise<void> {
+    if (this.#isOffCamera) {
+      await work();
+      return;
+    }
+    await this.#take.skip(async () => {
+      await this.#opened?.hide(true);
+      this.#isOffCamera = true;
+      try {
+        await work();
+      } finally {
+        this.#isOffCamera = false;
+        await this.#opened?.hide(false);
+      }
+    });
+  }
+
   async #clickOnOrdinaryPage(name: string): Promise<void> {
     await this.#endCaption();
     await this.#stage.remote('present', false);
@@ -356,17 +392,21 @@ export class Demo {
     const stage = this.#stage;
     if (this.#isHurried) await stage.remote('hurry');
     else if (this.#setup.take !== undefined) await this.#playHeadlines();
-    else while (await stage.remote('advance')) await this.#take.frame(stage);
+    else while (await stage.remote('advance', 1)) await this.#take.play(stage);
     await stage.remote('settle');
   }
 
   /** Plays the simulation for a video, pausing at each new headline long enough to read it. Tests skip these pauses. */
   async #playHeadlines(): Promise<void> {
     const stage = this.#stage;
-    await stage.voice('headline');
-    while (await stage.remote('advance')) {
-      await stage.remote('settle');
-      await this.#take.frame(stage);
+    const share = 1 / (this.#setup.stretch?.play ?? 1);
+    const isLesson = (await stage.loom.locator('.present[data-phase]').count()) > 0;
+    await stage.setBrief(true);
+    while (await stage.remote('advance', share)) {
+      // A lesson has its own pauses, so its frames need not wait for a headline.
+      if (!isLesson) await stage.remote('settle');
+      await this.#take.play(stage);
+      if (isLesson) continue;
       const headline = await stage.headline();
       // A headline does not count as new if only its numbers changed.
       const gist = headline.replaceAll(/\b\d[\d.,]*/g, '');
@@ -377,7 +417,7 @@ export class Demo {
       }
       this.#lastGist = gist;
     }
-    await stage.voice('all');
+    await stage.setBrief(false);
   }
 
   /** Polls the condition for up to this many real milliseconds while the page runs on its own. */
@@ -403,10 +443,17 @@ export class Demo {
   }
 
   async #write(words: string): Promise<void> {
-    if (this.#stage.look.captions) await this.#stage.voice(words === '' ? 'all' : 'none');
-    return this.#hasHeadlines
-      ? this.#stage.remote('headline', words)
-      : this.#stage.write('p', words);
+    return this.#hasHeadlines ? this.#stage.remote('headline', words) : this.#stage.caption(words);
+  }
+
+  /** Holds the words that are on screen, and shares the time among the band's pages. */
+  async #holdWords(words: string, seconds: number): Promise<void> {
+    const pages = await this.#stage.turnTo(0);
+    for (let page = 0; page < pages; page++) {
+      if (page > 0) await this.#stage.turnTo(page);
+      await this.rest(seconds / pages);
+    }
+    this.beats.push({ end: this.#take.now(), words });
   }
 
   /** Removes the caption in an exact demo, because it describes one moment and could become false once the run continues. */
@@ -424,7 +471,7 @@ export class Demo {
     // A schedule's last steps keep its headline or add to it, and the viewer need not read that part again.
     const unread = words.startsWith(this.#lastRead) ? words.slice(this.#lastRead.length) : words;
     this.#lastRead = words;
-    await this.rest(secondsToRead(unread));
+    await this.#holdWords(words, secondsToRead(unread));
   }
 
   async #openScene(): Promise<void> {

@@ -1,18 +1,18 @@
-// Renders and controls the stage: the wrapper page for a demo, with Loom's iframe, a caption bar, a title card and a
-// cursor.
+// Renders and controls the stage: the wrapper page for a demo, with Loom's iframe, the band for words, a title card
+// and a cursor.
 
 import type { Frame, Page } from 'playwright';
 import { EXACT_FRAME, type Remote } from '../browser/protocol/remote.ts';
+import { BAND_HEIGHT, BAND_HTML, BAND_STYLE, installBand, type WithBand } from './band.ts';
 import './page.ts';
 
-/** The height in pixels of the caption bar, which sits below Loom so that captions cover nothing. */
-const BAR_HEIGHT = 88;
-export const PICTURE_SIZE = { width: 1280, height: 720 };
-export const STAGE_SIZE = { width: PICTURE_SIZE.width, height: PICTURE_SIZE.height + BAR_HEIGHT };
+/** The size of the picture and the band together. */
+export const STAGE_SIZE = { width: 1280, height: 720 };
 
 export interface StageOptions {
   readonly exact: boolean;
-  readonly captions: boolean;
+  /** What the band below the picture is sized for, or null if there is no band. */
+  readonly band: keyof typeof BAND_HEIGHT | null;
   /** Whether the stage fills the window instead of using `STAGE_SIZE`. */
   readonly fills: boolean;
 }
@@ -22,25 +22,23 @@ export interface PagePoint {
   readonly y: number;
 }
 
-/** Gives the caption bar the page's color, so that it does not flash in an exact demo, where captions come and go often. */
-const PLAIN_BAR = 'p { background: none; color: inherit; text-align: center; font-weight: 600 }';
 const FIXED_SIZE = `body { width: ${STAGE_SIZE.width}px; height: ${STAGE_SIZE.height}px }`;
 
-const stageHtml = ({ exact, captions, fills }: StageOptions): string => `<!doctype html>
+const stageHtml = ({ exact, band, fills }: StageOptions): string => `<!doctype html>
 <meta charset="utf-8">
 <style>
   html, body { height: 100%; margin: 0; background: var(--paper); color: var(--ink) }
-  iframe { display: block; width: 100%; height: calc(100% - ${captions ? BAR_HEIGHT : 0}px); border: 0 }
-  p { display: ${captions ? 'grid' : 'none'}; align-items: center; height: ${BAR_HEIGHT}px; margin: 0; padding: 0 48px;
-      background: #1b1f24; color: #fbfaf7; font: 500 26px/1.2 'Inter Variable', system-ui, sans-serif; text-wrap: balance }
-  h1 { position: fixed; inset: 0; display: grid; place-items: center; margin: 0; background: var(--paper);
-      font: 700 56px/64px 'Inter Variable', system-ui, sans-serif; text-align: center }
+  body { --band: ${band === null ? 0 : BAND_HEIGHT[band]}px }
+  iframe { display: block; width: 100%; height: calc(100% - var(--band)); border: 0 }
+  ${BAND_STYLE}
+  ${band === null ? 'footer { display: none }' : ''}
+  h1 { position: fixed; inset: 0; display: grid; place-items: center; margin: 0; padding: 0 80px; background: var(--paper);
+      font: 700 56px/64px 'Inter Variable', system-ui, sans-serif; text-align: center; text-wrap: balance; overflow-wrap: anywhere }
   h1:empty, svg:not([style]) { display: none }
   svg { position: fixed; top: 0; left: 0; width: 1px; height: 1px; overflow: visible; pointer-events: none }
-  ${exact ? PLAIN_BAR : ''}
   ${fills ? '' : FIXED_SIZE}
 </style>
-<iframe name="${exact ? EXACT_FRAME : ''}"></iframe><p></p><h1></h1>
+<iframe name="${exact ? EXACT_FRAME : ''}"></iframe>${BAND_HTML}<h1></h1>
 <svg>
   <circle r="28" fill="var(--replication)" opacity="0.45" style="scale: var(--press)" />
   <path d="M0 0v28l7-6 5 11 5-2-5-11h9z" fill="#fff" stroke="#000" stroke-width="2" stroke-linejoin="round" />
@@ -51,18 +49,21 @@ const stageHtml = ({ exact, captions, fills }: StageOptions): string => `<!docty
 const HIDDEN_CONTROLS =
   '.notice-bar, .story-links, .status-row, .status-line > *, .learn-parts, .present-buttons';
 
+/** Selects the footer, which an exact demo hides because the script controls time. */
+const TIME_STATUS = '.present-foot';
+
+/** Selects the sentence below the headline while time runs. */
+const MUTED_NARRATION = '[data-brief] .present:not([data-phase]) .present-words p';
+
 /**
- * Selects text to hide in an exact demo: the footer, since the script controls time, and a lesson step's text while the
- * next step runs.
+ * Selects the text that moves to the band. Some views have no large type, so a demo in large type also takes the ordinary
+ * page's text.
  */
-const OUTDATED = '.present-foot, .present[data-phase=running] .present-words > *';
-
-/** How much of Loom's own narration is visible: none under a caption, and only the headline while the simulation runs. */
-type NarrationLevel = 'all' | 'headline' | 'none';
-
-/** Selects the narration to hide. It is made transparent rather than removed, so that scripts can still read it. */
-const MUTED_NARRATION =
-  '[data-voice=none] .present-words, [data-voice=headline] .present:not([data-phase]) .present-words p';
+const LARGE_WORDS = '.present-words, .schedule-wall .schedule-headline [aria-live]';
+const BAND_WORDS = {
+  large: `${LARGE_WORDS}, .headline-words, .lesson-words`,
+  ordinary: LARGE_WORDS,
+};
 
 /** The elements in which each screen shows Loom's own text. */
 const NARRATION = [
@@ -80,9 +81,6 @@ export const SENTENCE = `${NARRATION}, #unshown-sentence`;
 
 /** Selects any screen once it is drawn. A `.page` only reports on startup, and a `.present` is empty at first. */
 const DRAWN_SCREEN = '.present-words, .bench, .learn, .schedule-main, main:not(.page, .present)';
-
-/** Caption font sizes. The first one that fits the caption bar is used. The largest matches Loom's largest headline. */
-const CAPTION_SIZES = [48, 42, 36, 30, 24];
 
 /** The page's remote-control API. It is optional and partial, because older releases of Loom lack some or all of it. */
 type WithRemote = Window & { loomRemote?: () => Promise<Partial<Remote>> };
@@ -115,12 +113,15 @@ export class DemoStage {
       );
     await loom.waitForFunction(() => window.lab?.status().phase.name === 'running');
     await loom.locator(DRAWN_SCREEN).first().waitFor();
-    const hidden = options.exact ? `${HIDDEN_CONTROLS}, ${OUTDATED}` : HIDDEN_CONTROLS;
+    const hidden = options.exact ? `${HIDDEN_CONTROLS}, ${TIME_STATUS}` : HIDDEN_CONTROLS;
+    const moved = options.band === null ? ':not(*)' : BAND_WORDS[options.band];
+    // Make Loom's text transparent instead of removing it, so that scripts can still read it.
     await loom.addStyleTag({
-      content: `${hidden} { display: none !important } ${MUTED_NARRATION} { opacity: 0 }`,
+      content: `${hidden} { display: none !important } ${MUTED_NARRATION}, ${moved} { opacity: 0 }`,
     });
     await loom.evaluate(keepUnshownSentence, NARRATION);
     await page.evaluate(copyStyles);
+    await page.evaluate(installBand, moved);
     return new DemoStage(page, loom, options);
   }
 
@@ -143,23 +144,31 @@ export class DemoStage {
     return (await this.loom.locator(otherScreen).count()) === 0;
   }
 
-  /** Sets the text of the caption (`p`) or the title card (`h1`). */
-  async write(tag: 'p' | 'h1', words: string): Promise<void> {
-    await this.page.locator(tag).evaluate(
-      async (element, { text, sizes }) => {
-        await document.fonts.load('1em "Inter Variable"', text);
-        element.textContent = text;
-        for (const size of sizes) {
-          element.style.fontSize = `${size}px`;
-          if (element.scrollHeight <= element.clientHeight) break;
-        }
-      },
-      { text: words, sizes: tag === 'p' ? CAPTION_SIZES : [] },
-    );
+  /** Shows a caption in the band, or Loom's own text if `words` is empty. */
+  async caption(words: string): Promise<void> {
+    await this.page.evaluate((text) => (window as WithBand).band?.write(text), words);
   }
 
-  async voice(level: NarrationLevel): Promise<void> {
-    await this.loom.evaluate((to) => void (document.documentElement.dataset['voice'] = to), level);
+  /** Shows a page of the band's text, and returns how many there are. */
+  async turnTo(page: number): Promise<number> {
+    if (this.look.band === null) return 1;
+    return this.page.evaluate((to) => (window as WithBand).band?.turnTo(to) ?? 1, page);
+  }
+
+  /** Shows a title card, or removes it if `words` is empty. */
+  async title(words: string): Promise<void> {
+    await this.page.locator('h1').evaluate(async (card, text) => {
+      await document.fonts.load('1em "Inter Variable"', text);
+      card.textContent = text;
+    }, words);
+  }
+
+  /** Hides or shows the sentence below Loom's headline. */
+  async setBrief(isBrief: boolean): Promise<void> {
+    await this.page.evaluate((is) => {
+      frames[0]?.document.documentElement.toggleAttribute('data-brief', is);
+      (window as WithBand).band?.setBrief(is);
+    }, isBrief);
   }
 
   /** Returns the headline shown in presentation mode. It is empty during a lesson, which already pauses for the reader. */

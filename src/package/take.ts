@@ -28,6 +28,11 @@ export class Take {
     this.#lastFrameAt = Date.now();
   }
 
+  /** Shows one frame of played virtual time. */
+  play(stage: DemoStage): Promise<void> {
+    return this.frame(stage);
+  }
+
   async hold({ page }: DemoStage, ms: number): Promise<void> {
     await page.waitForTimeout(ms);
   }

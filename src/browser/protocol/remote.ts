@@ -29,6 +29,10 @@ export interface StepMove {
 }
 
 export interface Remote {
+  /** Tells the page that a demo drives it, and whether that demo shows Loom's text in a band of its own. */
+  enterStage(hasBand: boolean): Promise<void>;
+  /** While this is on, every command is marked as setup, so that the page does not describe it. */
+  markAsSetup(isOn: boolean): Promise<void>;
   /** Resolves with null once the view is drawn, or with the reason why it cannot be shown. */
   view(view: DemoView, keys: readonly string[]): Promise<string | null>;
   /** Switches large type on or off, and resolves once the page is drawn. */
@@ -58,8 +62,8 @@ export interface Remote {
   begin(): Promise<void>;
   /** Sets the condition to advance time toward, with a timeout in virtual time. Lesson steps set their own condition. */
   aim(condition: string, within: number | string): void;
-  /** Advances time by one frame. Returns false if the target condition has already been reached. */
-  advance(): Promise<boolean>;
+  /** Advances time by `share` of a usual frame. Returns false if the target condition has already been reached. */
+  advance(share: number): Promise<boolean>;
   /** Fast-forwards to the target condition. */
   hurry(): Promise<void>;
   outcome(): Promise<UntilAnswer>;

@@ -2,7 +2,7 @@
 
 /** @param {import('../../package/demo.ts').Demo} demo */
 export async function film(demo) {
-  await demo.open('?seed=3&present=0', { exact: true, edition: 4 });
+  await demo.open('?seed=3&present=0', { exact: true, edition: 4, captions: false });
   await demo.rest(1.5);
   await demo.click('Kill the leader');
   await demo.rest(1.5);

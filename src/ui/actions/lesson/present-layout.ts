@@ -70,6 +70,21 @@ export function arrangeTable(screen: Size) {
   return { words: TABLE_WORDS, place: { left: 0, top }, picture };
 }
 
+/** The widest that each kind of picture is drawn, in its own units, and its scale in a frame that holds no text. */
+const ALONE = {
+  keys: { width: 640, scale: KEYS_SCALE },
+  figure: { width: 900, scale: FIGURE_SCALE },
+  table: { width: Infinity, scale: FIGURE_SCALE },
+};
+
+/** Centers a picture in a frame whose text is shown elsewhere. */
+export function arrangeAlone(screen: Size, kind: keyof typeof ALONE) {
+  const scale = ALONE[kind].scale * unitOf(screen);
+  const width = Math.min(ALONE[kind].width, screen.width / scale - 8);
+  const picture = { width, height: screen.height / scale - 4, scale };
+  return { words: CLUSTER_WORDS, place: { left: (screen.width - width * scale) / 2 }, picture };
+}
+
 /** The text shown at one time: a headline, with sentences or answers below it. */
 export interface SlideText {
   /** The text of the only entry in `lines`, split into spans that keep their markup. */

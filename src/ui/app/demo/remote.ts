@@ -33,6 +33,7 @@ import {
   setSchedule,
 } from './schedule-remote.ts';
 import { stepScheduleSlide } from '../../screens/schedule/slide-steps.ts';
+import { useDemoStage } from '../../screens/present/demo-stage.ts';
 import * as time from './scripted-time.ts';
 import { settled } from '../../state/settled.ts';
 
@@ -47,6 +48,15 @@ let stopFollowing: (() => void) | null = null;
 export function remoteOf(ownCluster: Live): Remote {
   const live = useScene.getState().live ?? ownCluster;
   return {
+    enterStage(hasBand) {
+      useDemoStage.setState({ isOn: true, hasBand });
+      return settled();
+    },
+    async markAsSetup(isOn) {
+      // Let a click's commands arrive first, because a button may still be loading its code.
+      await settled();
+      await conductorOf(live).call.markAsSetup(isOn);
+    },
     async view(view, keys) {
       const problem = showView(ownCluster, view, keys.map(bytesOf));
       await settled();
@@ -68,7 +78,7 @@ export function remoteOf(ownCluster: Live): Remote {
     scheduleHash,
     begin: () => time.begin(live),
     aim: (condition, within) => time.aim(live, condition, within),
-    advance: () => time.advance(live),
+    advance: (share) => time.advance(live, share),
     hurry: () => time.hurry(live),
     outcome: time.outcome,
     settle: settled,

@@ -32,7 +32,7 @@ const IDLE_CHECK: Micros = 10_000;
 
 let goal: Promise<UntilAnswer> | null = null;
 let isGoalPending = false;
-/** The number of frames in the current wait, and in its current idle stretch. */
+/** The number of usual frames in the current wait, and in its current idle stretch. */
 let frames = 0;
 let idleFrames = 0;
 
@@ -78,22 +78,23 @@ export async function hurry(live: Live): Promise<void> {
   while (hasGoal()) await conductorOf(live).call.hurry();
 }
 
-/** Advances virtual time by one video frame. Returns false once there is nothing left to wait for. */
-export async function advance(live: Live): Promise<boolean> {
+/** Advances virtual time by `share` of a usual video frame. Returns false once there is nothing left to wait for. */
+export async function advance(live: Live, share: number): Promise<boolean> {
   await afterCalls();
   const { speed } = live.session.state();
   if (speed === 'max') await hurry(live);
-  else if (await advanceAt(live, speed)) return true;
+  else if (await advanceAt(live, speed, share)) return true;
   frames = 0;
   idleFrames = 0;
   return false;
 }
 
-async function advanceAt(live: Live, speed: Micros): Promise<boolean> {
+async function advanceAt(live: Live, speed: Micros, share: number): Promise<boolean> {
   const { session, source } = live;
   const { pump } = conductorOf(live).call;
-  const speedup = 2 ** (Math.max(0, frames++ / FRAMES_PER_SECOND - RAMP_AFTER_SECONDS) / 2);
-  const by = Math.ceil((speed * speedup) / FRAMES_PER_SECOND);
+  const speedup = 2 ** (Math.max(0, frames / FRAMES_PER_SECOND - RAMP_AFTER_SECONDS) / 2);
+  frames += share;
+  const by = Math.ceil((speed * speedup * share) / FRAMES_PER_SECOND);
   const start = session.shownAt();
   let ended = false;
   // Keep going until virtual time moves, so that what a lesson step does between two waits uses no video frames.
@@ -102,7 +103,8 @@ async function advanceAt(live: Live, speed: Micros): Promise<boolean> {
     ({ ended } = await pump({ by, idleBy: by }, true));
   }
   const shownFrames = speed <= LESSON_DEMO_SPEED ? IDLE_SHOWN_SECONDS * FRAMES_PER_SECOND : 0;
-  const end = start + Math.ceil(by * IDLE_GROWTH ** Math.max(0, idleFrames++ - shownFrames));
+  const end = start + Math.ceil(by * IDLE_GROWTH ** Math.max(0, idleFrames - shownFrames));
+  idleFrames += share;
   while (!ended && hasGoal() && isIdle(source.live) && session.shownAt() < end) {
     const idleBy = end - session.shownAt();
     ({ ended } = await pump({ by: Math.min(Math.max(by, IDLE_CHECK), idleBy), idleBy }, true));

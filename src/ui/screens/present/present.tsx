@@ -30,6 +30,7 @@ import { useClosing } from '../designs/use-closing.tsx';
 import { SceneProgress } from '../lesson/scene-progress.tsx';
 import { ProjectorPicture } from './projector-picture.tsx';
 import {
+  arrangeAlone,
   arrangeFigure,
   arrangeKeys,
   arrangeTable,
@@ -44,6 +45,7 @@ import {
 import { slideTextOf } from '../../actions/lesson/slide-text.ts';
 import { joinDeck } from '../../actions/lesson/deck.ts';
 import { isAtEnd } from '../../actions/lesson/deck-turns.ts';
+import { useDemoStage } from './demo-stage.ts';
 import { HeadlineStep } from './headline-step.tsx';
 import { PresentationControls } from './presentation-controls.tsx';
 import { chooseOption, usePresentation } from '../../actions/lesson/presentation.ts';
@@ -122,6 +124,7 @@ function ProjectedView({ size, comparison }: { size: Size; comparison: ReactNode
   const state = useScene();
   const { chosen } = usePresentation();
   const view = useView();
+  const { hasBand } = useDemoStage();
   const isDemo = useViewer(demoViewOf) !== null;
   const { what, then } = useNarration(view === 'steps');
   const narration = { head: what, lines: then === null ? [] : [then] };
@@ -139,7 +142,10 @@ function ProjectedView({ size, comparison }: { size: Size; comparison: ReactNode
     // A custom lesson may have more text than fits above the table.
     const isTextAbove = isLessonTable && fitFonts(text, TABLE_WORDS).fits;
     const arrangeBeside = familyOf(viewName) === 'keys' ? arrangeKeys : arrangeFigure;
-    const layout = (isTextAbove ? arrangeTable : arrangeBeside)(size);
+    const kind = viewName === 'steps' ? 'table' : familyOf(viewName) === 'keys' ? 'keys' : 'figure';
+    const layout = hasBand
+      ? arrangeAlone(size, kind)
+      : (isTextAbove ? arrangeTable : arrangeBeside)(size);
     return (
       <>
         <Caption text={text} unit={unit} box={layout.words} />

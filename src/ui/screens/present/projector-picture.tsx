@@ -20,8 +20,9 @@ import { Totals } from '../../views/cluster/account-totals.tsx';
 import { useControl } from '../../views/cluster/use-control.ts';
 import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
 import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
-import { placeOnProjector } from './projector-scale.ts';
-import { useScene } from '../../state/lesson/scene-store.ts';
+import { useDemoStage } from './demo-stage.ts';
+import { placeAlone, placeOnProjector } from './projector-scale.ts';
+import { useInScene, useScene } from '../../state/lesson/scene-store.ts';
 import { useTraffic } from '../../views/cluster/use-traffic.ts';
 import { visibleNodesOf } from '../../../projections/pictures/cluster/visible-nodes.ts';
 
@@ -36,6 +37,8 @@ interface Props {
 }
 
 const CURVES = { height: 140, scale: 1.5 };
+/** The height of the totals when they are one line below the picture. */
+const TOTALS_HEIGHT = 44;
 
 export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): ReactNode {
   const unit = unitOf(wall);
@@ -46,6 +49,8 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
   const isPlain = useViewer((viewer) => resolveView(demoViewOf(viewer)).isPlain === true);
   const keys = useMemo(() => accounts.map((key) => boundOf('txn', key)), [accounts]);
   const pointed = useScene((scene) => scene.pointed);
+  const { isOn: isDemo, hasBand } = useDemoStage();
+  const isLesson = useInScene();
   const baseOptions: PictureOptions = {
     region: view === 'ring' && chosen !== null ? chosen : null,
     prefersRing: isPlain,
@@ -54,6 +59,7 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
     keys,
     canSteer: true,
     favorsLeaders: keys.length > 0,
+    foldsSamples: isDemo && !isLesson,
     ...useLessonOptions(),
     ...useTopicOptions(),
   };
@@ -62,17 +68,24 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
   const traffic = useTraffic(options);
   const control = useControl(options);
   const { topic } = traffic ?? options;
+  const hasTotals = footerHeight === 0 && topic === undefined && accounts.length > 0;
   // In a small cluster, recompute the scale in step with the animation. The first Region split adds a column to the
   // picture, and if the scale shrank any later, a key would briefly disappear for lack of room.
   const { box, scale, isAcross } = usePacedModel(
     hasMany || traffic !== null,
-    (world, now) =>
-      placeOnProjector(
-        overviewOn(topic, world, overviewOf(world, now, cast)),
-        { ...options, control },
-        { ...wall, foot: footerHeight },
-        { isBrief, traffic },
-      ),
+    (world, now) => {
+      const overview = overviewOn(topic, world, overviewOf(world, now, cast));
+      const shown = { ...options, control };
+      if (!hasBand)
+        return placeOnProjector(
+          overview,
+          shown,
+          { ...wall, foot: footerHeight },
+          { isBrief, traffic },
+        );
+      const foot = hasTotals ? TOTALS_HEIGHT : footerHeight;
+      return placeAlone(overview, shown, { ...wall, foot }, traffic);
+    },
     [
       region,
       cast,
@@ -84,6 +97,8 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
       wall,
       footerHeight,
       isBrief,
+      hasBand,
+      hasTotals,
     ],
   );
   const { x, y, width, height } = box;
@@ -112,12 +127,20 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
         />
       </div>
       {footerHeight > 0 && (
-        <div className="present-curves" style={{ height: footerHeight * unit }}>
+        <div
+          className="present-curves"
+          data-alone={hasBand || undefined}
+          style={{ height: footerHeight * unit }}
+        >
           <CurveStrip phone={false} scale={CURVES.scale * unit} />
         </div>
       )}
-      {footerHeight === 0 && topic === undefined && accounts.length > 0 && (
-        <div className="present-state" data-across={isAcross || undefined}>
+      {hasTotals && (
+        <div
+          className="present-state"
+          data-across={isAcross || undefined}
+          data-alone={hasBand || undefined}
+        >
           <Totals keys={accounts} />
         </div>
       )}

@@ -15,6 +15,8 @@ import type { TrafficParts } from '../../views/cluster/use-traffic.ts';
 const BASE_FONT_SIZE = 14;
 /** The font sizes to try, largest first. There are only a few, so that the picture rarely rescales. */
 const FONT_SIZES = [MIN_FONT_SIZE, 23, 20, 17];
+/** A frame without text is lower than a slide, so its units are smaller and its type can be larger. */
+const ALONE_FONT_SIZES = [29, ...FONT_SIZES];
 /** The least width and row height at which the grid's cards still show their logs and keys. */
 const LEAST_GRID = { width: 600, row: 62, rowWithKeys: 78 };
 /** The same for the narrow layout, whose cards name their log entries only in tall rows. */
@@ -50,12 +52,34 @@ export function placeOnProjector(
   return { box, scale: scaleIn(box, overview, options, traffic), isAcross };
 }
 
+/** Gives the picture the whole frame, for a demo that shows the text elsewhere. */
+export function placeAlone(
+  overview: Overview,
+  options: SlideOptions,
+  area: Size & { readonly foot: number },
+  traffic: TrafficParts | null,
+): ProjectorPlacement {
+  const unit = unitOf(area);
+  const box = {
+    x: 24,
+    y: 12,
+    width: area.width / unit - 48,
+    height: area.height / unit - 16 - area.foot,
+  };
+  return {
+    box,
+    scale: scaleIn(box, overview, options, traffic, ALONE_FONT_SIZES),
+    isAcross: false,
+  };
+}
+
 /** The largest scale at which the picture fits in a box on the slide, because a projected slide cannot be scrolled. */
 export function scaleIn(
   box: Size,
   overview: Overview,
   options: SlideOptions,
   traffic: TrafficParts | null,
+  fontSizes: readonly number[] = FONT_SIZES,
 ): number {
   const fits = (scale: number): boolean => {
     const { detail = 'usual', control } = options;
@@ -64,7 +88,7 @@ export function scaleIn(
     if (ring === null) return fitsAsGrid(overview, space, options, traffic);
     return ring.height <= space.height && boxIn(ring.boxes, ring.stores[0] ?? '').width >= 150;
   };
-  return FONT_SIZES.map((fontSize) => fontSize / BASE_FONT_SIZE).find(fits) ?? 1;
+  return fontSizes.map((fontSize) => fontSize / BASE_FONT_SIZE).find(fits) ?? 1;
 }
 
 function fitsAsGrid(

@@ -11,6 +11,7 @@ import { showSchedule, type ScheduleRoute } from '../../actions/schedule-address
 import { useScreenKind, useSize } from '../../components/use-size.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { ROW_GAP } from '../../views/steps/steps-layout.ts';
+import { useDemoStage } from '../present/demo-stage.ts';
 import { ModeButtons, scheduleTitle } from './schedule-bars.tsx';
 import { ScheduleTableView } from '../../views/schedule/schedule-table-view.tsx';
 import { Headline, placeholderWords } from './schedule-words.tsx';
@@ -79,6 +80,7 @@ export function ScheduleSlideView({ route, open, run, Controls, embed }: Props):
     (framesResult.request !== open.plan || (picture === run.shown?.answer && run.isOutdated));
   // A running demo can replace the headline with its own caption.
   const caption = useScene(({ headline }) => headline);
+  const { hasBand } = useDemoStage();
   const words = picture?.words ?? placeholderWords(open, framesResult);
   const [ref, size] = useSize<HTMLDivElement>();
   const scrollsWithSteps = embed !== undefined && frames.length > 0;
@@ -99,7 +101,7 @@ export function ScheduleSlideView({ route, open, run, Controls, embed }: Props):
   const controls = <Controls turn={stepScheduleSlide} />;
   return (
     <>
-      <Container ref={ref} className="present schedule-wall">
+      <Container ref={ref} className="present schedule-wall" data-alone={hasBand || undefined}>
         <div className="schedule-main" style={box ?? undefined}>
           <div className="schedule-words">
             <Headline
