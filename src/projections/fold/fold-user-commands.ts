@@ -40,7 +40,9 @@ export function foldProposed(
   const entry = { region, index, term };
   if (clientOp !== undefined && isSetupOp(world, clientOp.op)) {
     const samples = own(world, world, 'samples');
-    samples.setupEntries = [...samples.setupEntries, entry].slice(-SETUP_OPS_KEPT);
+    samples.setupEntries = [...samples.setupEntries, { ...entry, op: clientOp.op }].slice(
+      -SETUP_OPS_KEPT,
+    );
   }
   const issued = world.deeds.list.find(({ op }) => op === clientOp?.op);
   if (issued === undefined) return;

@@ -23,6 +23,7 @@ export interface SampleKeys {
 }
 
 interface EntryPlace {
+  readonly op: number;
   readonly region: RegionId;
   readonly index: number;
   readonly term: number;

@@ -60,7 +60,15 @@ export function tieOffer(world: World): ActionOffer {
   return tooFewFollowers();
 }
 
-const isLastWriteLogged = ({ deeds }: World): boolean => deeds.list.at(-1)?.entry !== undefined;
+/** The write may be hidden work, which is not among the user's commands. */
+function isLastWriteLogged({ deeds, samples }: World): boolean {
+  const last = deeds.list.at(-1);
+  const hidden = samples.setupOps.at(-1) ?? -1;
+  const newest = Math.max(-1, ...deeds.list.map(({ op }) => op ?? -1));
+  return hidden > newest
+    ? samples.setupEntries.some(({ op }) => op === hidden)
+    : last?.entry !== undefined;
+}
 
 /** Plans isolating the leader mid-write. The key is transactional, because clients do not retry an unanswered raw write. */
 export function cutOffer(world: World): ActionOffer {
