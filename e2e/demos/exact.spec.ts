@@ -91,10 +91,10 @@ test('a film points, clicks, saves a screenshot, and omits its setup', async ({
 
   await demo.still(info.outputPath('down.png'));
   const png = readFileSync(info.outputPath('down.png'));
-  expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1280, 720]);
+  expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1280, 632]);
 });
 
-test('a film pauses on each headline, and a caption hides the headline', async ({
+test('a film pauses on each headline, and a caption takes the headline’s place', async ({
   page,
   baseURL,
 }) => {
@@ -115,10 +115,11 @@ test('a film pauses on each headline, and a caption hides the headline', async (
   expect(demo.captions).toEqual([]);
   await expect(demo.loom.locator('.actor')).toContainText('c1');
   await demo.say('A majority has it.');
-  await expect(demo.sentence).toHaveCSS('opacity', '0');
-  await expect(page.locator('p')).toHaveCSS('font-size', '48px');
+  const band = page.locator('footer');
+  await expect(band).toHaveText('A majority has it.', { useInnerText: true });
   await demo.run('get bob');
-  await expect(demo.sentence).toHaveCSS('opacity', '1');
+  await expect(band).toContainText('c1', { useInnerText: true });
+  await expect(demo.sentence).toHaveCSS('opacity', '0');
 });
 
 test('a demo can replace Loom’s headline, and its trace view stays up to date', async ({

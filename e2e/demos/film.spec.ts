@@ -10,17 +10,17 @@ test('a film waits for conditions, and reports clear errors for ones that it can
   page,
   baseURL,
 }) => {
-  await page.setViewportSize({ width: 1280, height: 808 });
+  await page.setViewportSize({ width: 1280, height: 720 });
   const demo = new Demo(page, baseURL ?? '', 50);
   await demo.open('?seed=7&host=one');
   await demo.chapter('Three computers');
   await demo.say('Every write is copied.');
   await expect(page.locator('p')).toHaveText('Every write is copied.');
   const [picture, caption] = await Promise.all(
-    ['iframe', 'p'].map((tag) => page.locator(tag).boundingBox()),
+    ['iframe', 'footer'].map((tag) => page.locator(tag).boundingBox()),
   );
-  expect(picture?.height).toBe(720);
-  expect(caption?.y).toBe(720);
+  expect(picture?.height).toBe(584);
+  expect(caption).toEqual({ x: 0, y: 584, width: 1280, height: 136 });
   await demo.see("leader('r1') != null");
   await expect(demo.see("leader('r1') == null", { seconds: 0.1 })).rejects.toThrow('was not seen');
   await expect(demo.see('leeder()')).rejects.toThrow('Did you mean `leader`?');

@@ -1,9 +1,10 @@
 // `loom film`: plays a demo script or a lesson in a browser, and records it.
 
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright';
+import { isScriptText } from '../lab/script-runs/is-script.ts';
 import { inLanguage } from '../language/authored.ts';
 import { BUILT_IN } from '../lessons/catalogue.ts';
 import { builtPage } from '../package/built-page.ts';
@@ -13,6 +14,9 @@ import { serveFolder } from '../package/server.ts';
 import { STAGE_SIZE } from '../package/stage.ts';
 import { peekAt, rejectOtherKind } from './read-file.ts';
 import type { Take } from '../package/take.ts';
+import { playScene } from '../scenes/play-scene.ts';
+import { failureWords } from '../scenes/scene-run.ts';
+import { isUntitled } from '../scenes/story/source-lines.ts';
 import { Camera, Stopwatch } from './camera.ts';
 import { ExitError, orExit, readOptions, usageError } from './exit-error.ts';
 import { hasFfmpeg } from './ffmpeg.ts';
@@ -64,7 +68,7 @@ const OPTIONS = {
   to: text,
 };
 const UNSTRETCHED: Stretch = { holds: 1, play: 1, tail: 0 };
-const NAME_HINT = `Name a film (${NAMES}), a lesson, or the file of either.`;
+const NAME_HINT = `Name a film (${NAMES}), a lesson, or the file of a script, a lesson or a film.`;
 const NO_FFMPEG =
   'A video needs ffmpeg, and none was found. Install it, or add --no-video to get only the frames.';
 
@@ -189,14 +193,25 @@ async function scriptNamed(name: string): Promise<Script> {
   const isBuiltIn = BUILT_IN.some(({ id }) => id === name);
   if (!isBuiltIn && !existsSync(name))
     throw usageError(`There is no film or file ${name}. ${NAME_HINT}`);
-  if (!isBuiltIn && /^(\.[cm]?[jt]s)?$/.test(extname(name))) return loadScript(name);
-  const { title } = sceneNamed(name);
+  if (!isBuiltIn && isModule(name)) return loadScript(name);
+  const scene = sceneNamed(name);
+  // Play the lesson here first, so that a false `expect` does not cost minutes of rendering.
+  const failure = (await playScene(scene)).steps.find((step) => !step.ok);
+  if (failure !== undefined) throw new ExitError(1, `${name}: ${failureWords(failure)}`);
   const query = new URLSearchParams({ scene: isBuiltIn ? name : resolve(name) });
   return async (demo) => {
     await demo.open(`?${query}`, { exact: true });
-    await demo.chapter(inLanguage(title));
+    if (!isUntitled(scene)) await demo.chapter(inLanguage(scene.title));
     await demo.toTheEnd();
   };
+}
+
+/** A file without an extension is a module only if it is not a script. */
+function isModule(file: string): boolean {
+  if (extname(file) !== '') return /^\.[cm]?[jt]s$/.test(extname(file));
+  if (!statSync(file).isFile()) return false;
+  const source = readFileSync(file, 'utf8');
+  return /^export\s.*\bfilm\b/m.test(source) || !isScriptText(source);
 }
 
 async function loadScript(file: string): Promise<Script> {

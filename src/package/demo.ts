@@ -18,6 +18,8 @@ const POLL_MS = 60;
 const QUESTION_SECONDS = 3;
 
 const TITLE_SECONDS = 1.8;
+/** How long the cluster is shown before a story begins. */
+const OPENING_SECONDS = 1.5;
 /** The minimum time that a video pauses on each new headline. */
 const HEADLINE_SECONDS = 1.5;
 
@@ -78,6 +80,8 @@ export class Demo {
   #hasHeadlines = false;
   #lastGist = '';
   #lastRead = '';
+  /** The index of the last lesson step whose title card was shown. */
+  #titledStep = -1;
 
   constructor(page: Page, address: string, pace: number, setup: Setup = {}) {
     this.page = page;
@@ -112,6 +116,7 @@ export class Demo {
       band: captions === true ? band : null,
       fills: fills || exact,
     });
+    this.#titledStep = -1;
     this.#hasHeadlines = captions === 'headline';
     // Wait for the bank example, which is set up after the first render and is ready once the last client's read ends.
     if (params.has('bank') && !exact)
@@ -284,7 +289,7 @@ export class Demo {
     await (of ?? this.page.locator('iframe')).screenshot({ path: file, style });
   }
 
-  /** Plays the lesson's next step. A question is shown, and then answered with "I don't know". */
+  /** Plays the lesson's next step, after the title of a chapter that it begins. A question is shown, and then answered with "I don't know". */
   async next(): Promise<void> {
     let status = await this.#awaitPause();
     const { done, steps } = status;
@@ -292,6 +297,7 @@ export class Demo {
     if (steps === 0) return;
     if (done === steps) throw new Error('The scene is at its last step.');
     await this.point();
+    await this.#showChapter(status, done);
     while (status.done <= done) {
       if (status.asking) await (this.#isExact ? this.#pauseToRead() : this.rest(QUESTION_SECONDS));
       await this.#endCaption();
@@ -303,8 +309,12 @@ export class Demo {
   /** Plays all remaining steps of the lesson. An exact demo leaves time to read each of them. */
   async toTheEnd(): Promise<void> {
     for (;;) {
-      const { done, steps, asking } = await this.#awaitPause();
-      if (this.#isExact && !asking) await this.#pauseToRead();
+      const status = await this.#awaitPause();
+      const { done, steps, asking, isOpening } = status;
+      // A lesson opens with its first step played, so that step's chapter has not been shown yet.
+      if (done === 1) await this.#showChapter(status, 0);
+      if (this.#isExact && !asking)
+        await this.#pauseToRead(isOpening ? OPENING_SECONDS : undefined);
       if (done === steps) return;
       await this.next();
     }
@@ -462,7 +472,7 @@ export class Demo {
   }
 
   /** Pauses long enough to read the lesson's text, and adds that text to the subtitles. */
-  async #pauseToRead(): Promise<void> {
+  async #pauseToRead(seconds?: number): Promise<void> {
     if (this.#isHurried) return;
     await this.#endCaption();
     await this.#stage.remote('settle');
@@ -471,7 +481,14 @@ export class Demo {
     // A schedule's last steps keep its headline or add to it, and the viewer need not read that part again.
     const unread = words.startsWith(this.#lastRead) ? words.slice(this.#lastRead.length) : words;
     this.#lastRead = words;
-    await this.#holdWords(words, secondsToRead(unread));
+    await this.#holdWords(words, seconds ?? secondsToRead(unread));
+  }
+
+  async #showChapter({ chapters }: RemoteSceneStatus, step: number): Promise<void> {
+    const title = chapters?.[step];
+    if (!title || step <= this.#titledStep) return;
+    this.#titledStep = step;
+    await this.chapter(title);
   }
 
   async #openScene(): Promise<void> {

@@ -18,6 +18,10 @@ export interface RemoteSceneStatus {
   /** Whether the screen shows a question or the lead-in to one. */
   readonly asking: boolean;
   readonly failure: string | null;
+  /** For each step, the title of the chapter that it begins, or null. */
+  readonly chapters?: readonly (string | null)[];
+  /** Whether the step on screen only shows the cluster before a story begins. */
+  readonly isOpening?: boolean;
 }
 
 /** The result of moving a step in a transaction schedule. `from` and `to` count only table rows that start a step. */

@@ -6,6 +6,7 @@ import type { Remote, RemoteSceneStatus } from '../../../browser/protocol/remote
 import { heldLocks } from '../../../projections/topics/transactions/transaction.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { failureWords } from '../../../scenes/scene-run.ts';
+import { sceneText } from '../../../scenes/scene-words.ts';
 import { isPlain } from '../../../tikv/client/request.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import {
@@ -33,7 +34,7 @@ import {
   setSchedule,
 } from './schedule-remote.ts';
 import { stepScheduleSlide } from '../../screens/schedule/slide-steps.ts';
-import { useDemoStage } from '../../screens/present/demo-stage.ts';
+import { isStoryOpening, useDemoStage } from '../../screens/present/demo-stage.ts';
 import * as time from './scripted-time.ts';
 import { settled } from '../../state/settled.ts';
 
@@ -158,5 +159,7 @@ function sceneStatus(): RemoteSceneStatus | null {
     busy: hasJustEnded || phase === 'coming' || phase === 'running',
     asking,
     failure: failure === null ? null : failureWords(failure),
+    chapters: scene.script.map(({ chapter }) => (chapter ? sceneText(scene, chapter) : null)),
+    isOpening: isStoryOpening(useScene.getState()),
   };
 }

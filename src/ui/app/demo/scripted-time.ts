@@ -68,9 +68,13 @@ function hasGoal(): boolean {
   return isGoalPending || (scene !== null && (phase === 'running' || phase === 'coming'));
 }
 
-/** Waits until the script's pending `window.lab` calls have started, so that time does not move before they arrive. */
+/**
+ * Waits until the script's pending `window.lab` calls have started, so that time does not move before they arrive.
+ * It also waits for a lesson's hidden lines, which must take no frames.
+ */
 async function afterCalls(): Promise<void> {
-  if (pendingWork().some((name) => name.startsWith('program'))) await settled();
+  if (pendingWork().some((name) => name.startsWith('program') || name === 'hidden lines'))
+    await settled();
 }
 
 export async function hurry(live: Live): Promise<void> {

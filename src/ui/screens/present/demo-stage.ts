@@ -1,6 +1,9 @@
-// Holds how a scripted demo wants the presentation drawn.
+// Holds how a scripted demo wants the presentation drawn, and adapts a lesson's text to it.
 
 import { create } from 'zustand';
+import { t } from '../../../language/translate.ts';
+import type { SlideText } from '../../actions/lesson/present-layout.ts';
+import { hasQuestionAhead, type SceneState } from '../../state/lesson/scene-store.ts';
 
 interface DemoStage {
   /** Whether a demo drives the page. */
@@ -10,3 +13,20 @@ interface DemoStage {
 }
 
 export const useDemoStage = create<DemoStage>()(() => ({ isOn: false, hasBand: false }));
+
+/** Whether the step on screen only shows the cluster before a story begins. */
+export function isStoryOpening({ scene, steps }: SceneState): boolean {
+  const [first] = scene?.script ?? [];
+  return steps.length === 1 && first?.say === null && first.do.length === 0;
+}
+
+/** Adapts a lesson's text to a demo, whose viewers have just seen its titles as cards and cannot pause it. */
+export function demoTextOf(state: SceneState, text: SlideText, headline: string): SlideText {
+  const brief = { head: headline, lines: [] };
+  // A headline could give away the answer to a later question.
+  if (text.lines[0] === t('Watch what happens.')) return hasQuestionAhead(state) ? text : brief;
+  if (state.phase !== 'standing' || state.asking) return text;
+  if (isStoryOpening(state)) return brief;
+  const step = state.scene?.script[state.steps.length - 1];
+  return step?.chapter !== undefined && step.title === null ? { ...text, head: null } : text;
+}

@@ -45,7 +45,7 @@ import {
 import { slideTextOf } from '../../actions/lesson/slide-text.ts';
 import { joinDeck } from '../../actions/lesson/deck.ts';
 import { isAtEnd } from '../../actions/lesson/deck-turns.ts';
-import { useDemoStage } from './demo-stage.ts';
+import { demoTextOf, useDemoStage } from './demo-stage.ts';
 import { HeadlineStep } from './headline-step.tsx';
 import { PresentationControls } from './presentation-controls.tsx';
 import { chooseOption, usePresentation } from '../../actions/lesson/presentation.ts';
@@ -124,14 +124,15 @@ function ProjectedView({ size, comparison }: { size: Size; comparison: ReactNode
   const state = useScene();
   const { chosen } = usePresentation();
   const view = useView();
-  const { hasBand } = useDemoStage();
+  const { isOn: isOnStage, hasBand } = useDemoStage();
   const isDemo = useViewer(demoViewOf) !== null;
   const { what, then } = useNarration(view === 'steps');
   const narration = { head: what, lines: then === null ? [] : [then] };
   // Replace the step's text once the user drags something in the picture, because it describes only the original run.
   const override = useStepCaption() ?? (state.moves.length > 0 ? tryWords(state) : null);
-  const stepText =
+  const usualText =
     override === null ? slideTextOf(state, chosen, narration) : { head: null, lines: [override] };
+  const stepText = isOnStage ? demoTextOf(state, usualText, what) : usualText;
   const text: SlideText = state.headline === null ? stepText : { head: state.headline, lines: [] };
   if (comparison !== null && !isDemo && state.headline === null) return comparison;
   const unit = unitOf(size);

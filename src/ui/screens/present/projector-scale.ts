@@ -66,11 +66,14 @@ export function placeAlone(
     width: area.width / unit - 48,
     height: area.height / unit - 16 - area.foot,
   };
-  return {
-    box,
-    scale: scaleIn(box, overview, options, traffic, ALONE_FONT_SIZES),
-    isAcross: false,
+  // A low frame fits the grid in larger type than the ring, so try only the sizes that keep the ring, if there are any.
+  const hasRing = (fontSize: number): boolean => {
+    const scale = fontSize / BASE_FONT_SIZE;
+    return planRing(overview, { width: box.width / scale, height: box.height / scale }) !== null;
   };
+  const ringSizes = options.prefersRing ? ALONE_FONT_SIZES.filter(hasRing) : [];
+  const fontSizes = ringSizes.length > 0 ? ringSizes : ALONE_FONT_SIZES;
+  return { box, scale: scaleIn(box, overview, options, traffic, fontSizes), isAcross: false };
 }
 
 /** The largest scale at which the picture fits in a box on the slide, because a projected slide cannot be scrolled. */
