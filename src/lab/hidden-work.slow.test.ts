@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { narrate } from '../projections/explanations/narrator/narrate.ts';
 import { storyOf } from '../projections/explanations/story/story.ts';
+import { cardsOf } from '../projections/pictures/cluster/cards.ts';
 import { clientCard } from '../projections/pictures/cluster/client-card.ts';
 import { stepsTable } from '../projections/pictures/steps/steps-table.ts';
 import { mustBeDone, playScene, type PlayedScene } from '../scenes/play-scene.ts';
@@ -37,6 +38,17 @@ function told({ lab: { world, conductor } }: PlayedScene) {
   };
 }
 
+test('a key that hidden work deleted has no tile while the followers catch up', async () => {
+  const { world, conductor } = (await play('setup', ['delete ann'])).lab;
+  const { cards } = cardsOf(world, conductor.now, {
+    capacityOf: () => ({ tiles: 9, cells: 0 }),
+    chosen: [],
+    inUse: [],
+    detail: 'usual',
+  });
+  expect(cards[0]?.parts[0]?.tiles.map(({ key }) => key)).toEqual(['bob', 'joe']);
+});
+
 test.for([
   ['put zed 1'],
   ['delete ann'],
@@ -44,6 +56,7 @@ test.for([
   ['try move 30 ann bob'],
   ['begin', 'scan a z', 'put zed 1', 'commit'],
   ['try step write ann 7', 'try step commit'],
+  ['try cut'],
   ['split b'],
   ['try split'],
   ['kill leader'],

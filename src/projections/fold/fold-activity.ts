@@ -42,8 +42,8 @@ export function putActivity(
   at: Micros,
   facts: ActivityFacts,
   earlier?: ActivityItem,
-  isHidden = isHiddenEffect(world, at, facts),
 ): void {
+  const isHidden = isHiddenEffect(world, at, facts);
   const activity: Writable<World['history']> = own(world, world, 'history');
   // A hidden event must not take an item that was told out of the story.
   const merged = isHidden && !earlier?.isHidden ? undefined : earlier;
@@ -116,7 +116,8 @@ export function noteSetup(world: World, at: Micros, command: Command, mark: Mark
   const activity: Writable<World['history']> = own(world, world, 'history');
   if (earlier !== NO_SETUP && item !== undefined) activity.splice(activity.lastIndexOf(item), 1);
   const topic = setup.converted.length > 0 ? 'convert' : 'setup';
-  putActivity(world, at, { type: 'single', topic, single: setup }, undefined, isHidden);
+  putActivity(world, at, { type: 'single', topic, single: setup });
+  if (isHidden) activity[activity.length - 1] = { ...activity.at(-1)!, isHidden };
 }
 
 function isTheLeader(world: World, node: NodeId): boolean {

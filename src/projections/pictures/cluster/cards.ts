@@ -43,6 +43,8 @@ import {
 } from './card-words.ts';
 import { replicaKey, isListComplete, keysIn, lockedKeysOn, mayBeLost } from './replica-keys.ts';
 import { replicasOn, replicaTableOf, type PictureRange } from './ranges.ts';
+import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
+import { pendingOn } from './store-keys.ts';
 import { isNamesake } from './stored-key.ts';
 import { txnNotes, type TxnNotes } from './txn-notes.ts';
 import { cardLog, shownIndexes, type LogCell } from './card-log.ts';
@@ -235,7 +237,7 @@ export function cardsOf(world: World, now: Micros, options: CardOptions): RangeC
  * has, so that the user can see that it was lost.
  */
 function listedKeys(world: World, range: PictureRange, { detail, chosen }: CardOptions) {
-  const storedKeys = keysIn(world, range);
+  const storedKeys = keysIn(world, range).filter((key) => !isHiddenDelete(world, range, key));
   const bound = chosen.find(
     (it) => regionHolds(range, it) && storedKeys.every((key) => key.bound !== it),
   );
@@ -243,6 +245,16 @@ function listedKeys(world: World, range: PictureRange, { detail, chosen }: CardO
   if (!name) return storedKeys;
   const lost = { ...name, bound, isLocked: false, isChanging: false, changedAt: 0 };
   return [...storedKeys, lost].toSorted((a, b) => (a.bound < b.bound ? -1 : 1));
+}
+
+/** Whether hidden work has deleted the key, which a follower that has yet to apply the entry would give away. */
+function isHiddenDelete(world: World, { region }: PictureRange, name: ListedKey): boolean {
+  const leader = name.isChanging ? leaderOf(world, region) : null;
+  if (leader === null || replicaKey(world, leader, name, world.at).state !== 'absent') return false;
+  return replicasOf(world, region).some((replica) => {
+    const pending = pendingOn(world, replica)[name.space].get(name.key);
+    return pending?.value === null && isSetupEntry(world, region, pending.entry);
+  });
 }
 
 /** Leaves out the unused sample keys, unless the range has nothing but samples to show. */

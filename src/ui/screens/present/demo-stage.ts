@@ -2,6 +2,7 @@
 
 import { create } from 'zustand';
 import { t } from '../../../language/translate.ts';
+import { tellsStories } from '../../../scenes/scene-format.ts';
 import type { SlideText } from '../../actions/lesson/present-layout.ts';
 import { hasQuestionAhead, type SceneState } from '../../state/lesson/scene-store.ts';
 
@@ -23,8 +24,12 @@ export function isStoryOpening({ scene, steps }: SceneState): boolean {
 /** Adapts a lesson's text to a demo, whose viewers have just seen its titles as cards and cannot pause it. */
 export function demoTextOf(state: SceneState, text: SlideText, headline: string): SlideText {
   const brief = { head: headline, lines: [] };
-  // A headline could give away the answer to a later question.
-  if (text.lines[0] === t('Watch what happens.')) return hasQuestionAhead(state) ? text : brief;
+  if (state.phase === 'running') {
+    // A story has only its commands to tell, and the headline says more. But it could give away a question's answer.
+    const isTold = state.scene !== null && tellsStories(state.scene);
+    const isWanted = isTold || text.lines[0] === t('Watch what happens.');
+    return isWanted && !hasQuestionAhead(state) ? brief : text;
+  }
   if (state.phase !== 'standing' || state.asking) return text;
   if (isStoryOpening(state)) return brief;
   const step = state.scene?.script[state.steps.length - 1];

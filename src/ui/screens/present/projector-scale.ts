@@ -17,6 +17,7 @@ const BASE_FONT_SIZE = 14;
 const FONT_SIZES = [MIN_FONT_SIZE, 23, 20, 17];
 /** A frame without text is lower than a slide, so its units are smaller and its type can be larger. */
 const ALONE_FONT_SIZES = [29, ...FONT_SIZES];
+const LEAST_TILES = 3;
 /** The least width and row height at which the grid's cards still show their logs and keys. */
 const LEAST_GRID = { width: 600, row: 62, rowWithKeys: 78 };
 /** The same for the narrow layout, whose cards name their log entries only in tall rows. */
@@ -66,24 +67,47 @@ export function placeAlone(
     width: area.width / unit - 48,
     height: area.height / unit - 16 - area.foot,
   };
-  // A low frame fits the grid in larger type than the ring, so try only the sizes that keep the ring, if there are any.
-  const hasRing = (fontSize: number): boolean => {
-    const scale = fontSize / BASE_FONT_SIZE;
-    return planRing(overview, { width: box.width / scale, height: box.height / scale }) !== null;
+  const spaceAt = (fontSize: number): LayoutSpace => ({
+    width: (box.width * BASE_FONT_SIZE) / fontSize,
+    height: (box.height * BASE_FONT_SIZE) / fontSize,
+    detail: options.detail ?? 'usual',
+  });
+  const hasRing = (fontSize: number): boolean =>
+    options.prefersRing === true && planRing(overview, spaceAt(fontSize)) !== null;
+  const hasTiles = (fontSize: number): boolean => {
+    if (overview.ranges.length > 2 || overview.topic !== undefined) return false;
+    const wanted = { opened: null, relevant: [] };
+    const plan = planGrid(overview, spaceAt(fontSize), {
+      wanted,
+      favorsKeys: options.favorsLeaders,
+    });
+    const { perLine, lines } = cardSpace(plan, overview.ranges[0]?.startKey ?? '');
+    return perLine * lines * overview.ranges.length >= LEAST_TILES;
   };
-  const ringSizes = options.prefersRing ? ALONE_FONT_SIZES.filter(hasRing) : [];
-  const fontSizes = ringSizes.length > 0 ? ringSizes : ALONE_FONT_SIZES;
-  return { box, scale: scaleIn(box, overview, options, traffic, fontSizes), isAcross: false };
+  // In a low frame, the largest type would cost the ring or most of the keys, so prefer the sizes that keep them.
+  const fontSizes = [hasRing, hasTiles]
+    .map((keeps) => ALONE_FONT_SIZES.filter(keeps))
+    .find((sizes) => sizes.length > 0);
+  return {
+    box,
+    scale: scaleIn(
+      { ...box, fontSizes: fontSizes ?? ALONE_FONT_SIZES },
+      overview,
+      options,
+      traffic,
+    ),
+    isAcross: false,
+  };
 }
 
 /** The largest scale at which the picture fits in a box on the slide, because a projected slide cannot be scrolled. */
 export function scaleIn(
-  box: Size,
+  box: Size & { readonly fontSizes?: readonly number[] },
   overview: Overview,
   options: SlideOptions,
   traffic: TrafficParts | null,
-  fontSizes: readonly number[] = FONT_SIZES,
 ): number {
+  const { fontSizes = FONT_SIZES } = box;
   const fits = (scale: number): boolean => {
     const { detail = 'usual', control } = options;
     const space = { width: box.width / scale, height: box.height / scale, detail, control };
