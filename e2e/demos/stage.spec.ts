@@ -57,7 +57,7 @@ test('unused sample keys give way to the author’s keys', async ({ page, baseUR
   await demo.run('put order 42');
   await demo.see(DONE);
   await expect(tiles).toHaveText([/order/]);
-  await expect(demo.loom.getByText('3 more keys')).toBeVisible();
+  await expect(demo.loom.locator('.ring-more')).toHaveText('3 more keys');
   await demo.run('get bob');
   await demo.see(DONE);
   await expect(tiles).toHaveText([/bob/, /order/]);

@@ -46,11 +46,15 @@ export function ProjectorPicture({ wall, accounts, isBrief, children }: Props): 
   const hasMany = useManyRegions();
   const view = useView();
   const chosen = useViewer((viewer) => viewer.region);
-  const isPlain = useViewer((viewer) => resolveView(demoViewOf(viewer)).isPlain === true);
+  const isLesson = useInScene();
+  // A demo's `cards` leaves the choice of view to the page, so outside a lesson it applies while no view is chosen.
+  const isPlain = useViewer((viewer) => {
+    const name = viewer.view === null && !isLesson ? viewer.demoView : demoViewOf(viewer);
+    return resolveView(name).isPlain === true;
+  });
   const keys = useMemo(() => accounts.map((key) => boundOf('txn', key)), [accounts]);
   const pointed = useScene((scene) => scene.pointed);
   const { isOn: isDemo, hasBand } = useDemoStage();
-  const isLesson = useInScene();
   const baseOptions: PictureOptions = {
     region: view === 'ring' && chosen !== null ? chosen : null,
     prefersRing: isPlain,
