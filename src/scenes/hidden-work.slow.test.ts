@@ -6,8 +6,8 @@ import { storyOf } from '../projections/explanations/story/story.ts';
 import { cardsOf } from '../projections/pictures/cluster/cards.ts';
 import { clientCard } from '../projections/pictures/cluster/client-card.ts';
 import { stepsTable } from '../projections/pictures/steps/steps-table.ts';
-import { mustBeDone, playScene, type PlayedScene } from '../scenes/play-scene.ts';
-import { readScene } from '../scenes/scene-reader.ts';
+import { mustBeDone, playScene, type PlayedScene } from './play-scene.ts';
+import { readScene } from './scene-reader.ts';
 
 async function play(field: 'setup' | 'do', lines: readonly string[]): Promise<PlayedScene> {
   const read = readScene({
