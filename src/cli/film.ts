@@ -16,7 +16,7 @@ import { peekAt, rejectOtherKind } from './read-file.ts';
 import type { Take } from '../package/take.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { failureWords } from '../scenes/scene-run.ts';
-import { isUntitled } from '../scenes/story/source-lines.ts';
+import { isUntitled } from '../scenes/story-source.ts';
 import { Camera, Stopwatch } from './camera.ts';
 import { ExitError, orExit, readOptions, usageError } from './exit-error.ts';
 import { hasFfmpeg } from './ffmpeg.ts';
