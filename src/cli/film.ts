@@ -1,10 +1,10 @@
 // `loom film`: plays a demo script or a lesson in a browser, and records it.
 
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright';
-import { isScriptText } from '../lab/script-runs/is-script.ts';
+import { fileKindOf } from '../lab/files/file-kind.ts';
 import { inLanguage } from '../language/authored.ts';
 import { BUILT_IN } from '../lessons/catalogue.ts';
 import { builtPage } from '../package/built-page.ts';
@@ -206,13 +206,9 @@ async function scriptNamed(name: string): Promise<Script> {
   };
 }
 
-/** A file without an extension is a module only if it is not a script. */
-function isModule(file: string): boolean {
-  if (extname(file) !== '') return /^\.[cm]?[jt]s$/.test(extname(file));
-  if (!statSync(file).isFile()) return false;
-  const source = readFileSync(file, 'utf8');
-  return /^export\s.*\bfilm\b/m.test(source) || !isScriptText(source);
-}
+/** A file without an extension is a module, unless it is a script. */
+const isModule = (file: string): boolean =>
+  extname(file) === '' ? fileKindOf(peekAt(file)) !== 'script' : /\.[cm]?[jt]s$/.test(file);
 
 async function loadScript(file: string): Promise<Script> {
   rejectOtherKind(file, peekAt(file), ['film']);

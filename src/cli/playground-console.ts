@@ -6,7 +6,7 @@ import { isTrue } from '../base/expression-interpreter.ts';
 import { WITHIN } from '../lab/conditions/goal.ts';
 import { readLine } from '../lab/console/console.ts';
 import { InOrder } from '../lab/script-runs/in-order.ts';
-import { storyLineOf } from '../lab/script-runs/story-line.ts';
+import { storyLineOf } from '../lab/syntax/story-line.ts';
 import { storyLineFailure } from '../lab/script-runs/story-rules.ts';
 import type { ConsoleNames } from '../lab/syntax/console-names.ts';
 import type { LineAction } from '../lab/verbs/verb.ts';

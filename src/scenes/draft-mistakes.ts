@@ -2,7 +2,7 @@
 
 import { isMap } from 'yaml';
 import { normalizeLines } from '../lab/files/decode.ts';
-import { isScriptText } from '../lab/script-runs/is-script.ts';
+import { isScriptText } from '../lab/files/is-script.ts';
 import { straightened } from '../lab/syntax/curly-quotes.ts';
 import { t } from '../language/translate.ts';
 import { cutsIn } from './cut-text.ts';

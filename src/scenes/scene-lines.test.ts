@@ -105,7 +105,7 @@ test('a challenge’s `allow` decides the kind of keys, and its solutions wait b
   const scene = lesson(first, challenge(['begin', 'put', 'commit', 'get'], lines));
   expect(dialectOfScene(scene).firstKind).toBe('txn');
   expect(dialectOfScene(lesson(first, challenge(['put'], lines))).firstKind).toBe('raw');
-  expect(await complaints(scene)).toEqual([]);
+  expect((await checkScene(scene)).filter(({ ok }) => !ok)).toEqual([]);
   expect(dialectOfScene(forStudents(scene, 'hidden'))).toEqual(dialectOfScene(scene));
 });
 

@@ -6,7 +6,7 @@ import { bytesOf } from '../base/bytes.ts';
 import { must } from '../base/assert.ts';
 import type { Value } from '../base/expression.ts';
 import { inLine } from '../lab/script-runs/in-line.ts';
-import { argumentsOf, storyLineOf, type StoryLine } from '../lab/script-runs/story-line.ts';
+import { argumentsOf, storyLineOf, type StoryLine } from '../lab/syntax/story-line.ts';
 import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import type { RunAnswer } from '../lab/verbs/answers.ts';

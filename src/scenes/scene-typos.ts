@@ -10,7 +10,7 @@ import { withBraces } from '../lab/console/console.ts';
 import { refereeFunctions } from './referee.ts';
 import { namesRead } from './scene-bindings.ts';
 import type { Scene, SceneStep } from './scene-format.ts';
-import { storyLineOf } from '../lab/script-runs/story-line.ts';
+import { storyLineOf } from '../lab/syntax/story-line.ts';
 import { quotesNote } from '../lab/syntax/curly-quotes.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { readWords } from '../lab/syntax/line-tokens.ts';

@@ -3,7 +3,7 @@
 import { isAlias, isNode, LineCounter, parseDocument, visit, type Document } from 'yaml';
 import { refuse } from '../lab/recording/recording-format.ts';
 import type { Scene } from './scene-format.ts';
-import { isScriptText } from '../lab/script-runs/is-script.ts';
+import { isScriptText } from '../lab/files/is-script.ts';
 import { normalizeLines } from '../lab/files/decode.ts';
 import { problemWords, type FieldProblem } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';

@@ -5,7 +5,7 @@ import type { Value, Vocabulary } from '../base/expression.ts';
 import { placedMistakeWords } from '../lab/conditions/evaluation.ts';
 import { JournalTail } from '../lab/conditions/journal-tail.ts';
 import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
-import { argumentsOf, storyLineOf } from '../lab/script-runs/story-line.ts';
+import { argumentsOf, storyLineOf } from '../lab/syntax/story-line.ts';
 import { storyLineProblem } from '../lab/script-runs/story-rules.ts';
 import { atCharacter } from '../lab/syntax/field-path.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';

@@ -1,6 +1,6 @@
 // Interprets the story lines that a step's `do` may have between its console lines: `expect`, `point`, `hide` and `show`.
 
-import { storyLineOf } from '../lab/script-runs/story-line.ts';
+import { storyLineOf } from '../lab/syntax/story-line.ts';
 import type { SceneStep } from './scene-format.ts';
 import type { SceneLab } from './step-parts.ts';
 

@@ -2,7 +2,7 @@
 
 import { closestWord } from '../base/closest-word.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import { argumentsOf, type StoryLine } from '../lab/script-runs/story-line.ts';
+import { argumentsOf, type StoryLine } from '../lab/syntax/story-line.ts';
 import { paragraph, t } from '../language/translate.ts';
 import {
   PICTURES,

@@ -1,6 +1,6 @@
 // Lets the lesson editor work with a script's text, as `draft-steps.ts` does with a lesson's YAML.
 
-import { isScriptText } from '../lab/script-runs/is-script.ts';
+import { isScriptText } from '../lab/files/is-script.ts';
 import { writeSceneText } from './scene-yaml.ts';
 import { readStory } from './story-reader.ts';
 import { lineAt, sourceLinesOf } from './story-source.ts';

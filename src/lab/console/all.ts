@@ -27,7 +27,7 @@ import { WHAT_IF } from '../verbs/what-if.ts';
 import { WHY_VERBS } from '../verbs/why.ts';
 import { adviceLimit, mayAdvise } from '../../projections/topics/wording/advice.ts';
 import { allowanceWords } from '../commands/allowance.ts';
-import { STORY_WORDS } from '../syntax/story-words.ts';
+import { STORY_WORDS } from '../syntax/story-line.ts';
 
 const SECTIONS: readonly (readonly [title: () => string, verbs: readonly Verb[]])[] = [
   [() => t('Data'), [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, CALLS, OPERATION_HISTORY]],

@@ -3,7 +3,7 @@
 // Untranslated file: it holds only names of formats and fields.
 
 import { looksLikeSchedule } from '../console/schedule-shape.ts';
-import { isScriptText } from '../script-runs/is-script.ts';
+import { isScriptText } from './is-script.ts';
 import { topFieldsOf, type TopFields } from './top-fields.ts';
 
 /** The kinds that have a `format` line, by the part of it before the version. */

@@ -24,7 +24,7 @@ const toGrading = (): string =>
 const KINDS: Readonly<Record<KnownKind, KindRow>> = {
   script: {
     seems: () => t('This seems to be a script.'),
-    goes: () => t('Run it with `loom run`, or drop it on the page.'),
+    goes: () => t('Give it to `loom run`, `loom check` or `loom film`, or drop it on the page.'),
   },
   lesson: {
     seems: () => t('This seems to be a lesson.'),

@@ -10,7 +10,7 @@ import { lineRefused } from '../verbs/refusals.ts';
 import { clientWait, InOrder } from './in-order.ts';
 import { inLine } from './in-line.ts';
 import type { Script, ScriptLine } from './script.ts';
-import type { StoryLine } from './story-line.ts';
+import type { StoryLine } from '../syntax/story-line.ts';
 import { storyLineFailure } from './story-rules.ts';
 import { AwaitedRequests } from './unanswered.ts';
 

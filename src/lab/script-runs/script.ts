@@ -30,7 +30,7 @@ import {
   type Read,
 } from '../recording/recording-format.ts';
 import { inLine } from './in-line.ts';
-import { storyLineOf, type StoryLine, type StoryWord } from './story-line.ts';
+import { storyLineOf, type StoryLine, type StoryWord } from '../syntax/story-line.ts';
 import { storyLineProblem } from './story-rules.ts';
 
 export interface Script {

@@ -3,7 +3,7 @@
 import { isTrue } from '../../base/expression-interpreter.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import type { Evaluation } from '../conditions/evaluation.ts';
-import type { StoryLine, StoryWord } from './story-line.ts';
+import type { StoryLine, StoryWord } from '../syntax/story-line.ts';
 
 // Untranslated: these are lines of a script.
 const EXAMPLES: Partial<Readonly<Record<StoryWord, string>>> = {

@@ -20,7 +20,7 @@ import { openPuzzle } from '../puzzle-address.ts';
 import { leaveForSchedule } from '../open-schedule.ts';
 import { fileKindOf, type FileKind } from '../../../lab/files/file-kind.ts';
 import { explainedByKind, SCENE_KINDS } from '../../../lab/files/wrong-kind.ts';
-import { tellsStory } from '../../../lab/script-runs/is-script.ts';
+import { tellsStory } from '../../../lab/files/is-script.ts';
 
 type Opener = (text: string) => Done | Promise<Done>;
 

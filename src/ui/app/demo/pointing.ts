@@ -2,22 +2,12 @@
 // Untranslated file: only programs see these messages.
 
 import { refProblem } from '../../../scenes/scene-refs.ts';
+import { resolvedRef } from '../../../scenes/step-lines.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { setScene } from '../../state/lesson/scene-store.ts';
 import { selectorOf } from '../../views/highlights/mark-places.ts';
 import { conductorOf } from './frames.ts';
 import { settled } from '../../state/settled.ts';
-
-/** Replaces each expression in braces with its value, as the console does: `store:{leader('r1')}`. */
-async function interpolate(live: Live, entity: string): Promise<string> {
-  let ref = entity;
-  for (const [braces, expression = ''] of entity.matchAll(/\{(.*?)\}/g)) {
-    const found = await conductorOf(live).call.evaluate(expression);
-    if (found.ok && (typeof found.value === 'string' || typeof found.value === 'number'))
-      ref = ref.split(braces).join(`${found.value}`);
-  }
-  return ref;
-}
 
 function stageSelectorOf(ref: string): string | null {
   const selector = selectorOf(ref);
@@ -26,14 +16,16 @@ function stageSelectorOf(ref: string): string | null {
 
 /** Returns the selector to click for an entity. For a store this is its header, because its cards cover the highlighted frame. */
 export async function clickTarget(live: Live, entity: string): Promise<string | null> {
-  const ref = await interpolate(live, entity);
+  const ref = await resolvedRef(conductorOf(live).call, entity);
   const store = /^store:(s\d+)$/.exec(ref)?.[1];
   const head = store && `.stage [data-node='${store}']`;
   return head && document.querySelector(head) ? head : stageSelectorOf(ref);
 }
 
 export async function point(live: Live, entities: readonly string[]): Promise<string | null> {
-  const refs = await Promise.all(entities.map((entity) => interpolate(live, entity)));
+  const refs = await Promise.all(
+    entities.map((entity) => resolvedRef(conductorOf(live).call, entity)),
+  );
   for (const ref of refs) {
     if (ref.includes('{')) return `${ref}: The expression has no name as its value right now.`;
     const problem = refProblem(ref, Object.keys(live.source.live.nodes));

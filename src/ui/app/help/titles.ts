@@ -31,6 +31,7 @@ export const titles = (): string[] => [
   t('Writing lessons'),
   t('Hosting'),
   t('Program (context: verb)'),
+  t('One script'),
   t('Command line'),
   t('Library'),
   t('Playground'),

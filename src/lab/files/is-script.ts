@@ -2,7 +2,7 @@
 
 import { verbIn } from '../console/line-verb.ts';
 import { looksLikeSchedule } from '../console/schedule-shape.ts';
-import { storyLineOf } from './story-line.ts';
+import { storyLineOf } from '../syntax/story-line.ts';
 
 /** A script's line can look like YAML (`c2: get ann`), so only fields that no script has count. */
 const DATA_FIELD = /^[ \t]*["']?(?:format|id|script|cluster|steps|tasks|challenge)["']?[ \t]*:/m;

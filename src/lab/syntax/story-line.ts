@@ -1,7 +1,8 @@
 // Reads the lines with which a script tells a story, such as `say` and `expect`. None of them changes the cluster.
 
-import { straightened } from '../syntax/curly-quotes.ts';
-import { STORY_WORDS } from '../syntax/story-words.ts';
+import { straightened } from './curly-quotes.ts';
+
+export const STORY_WORDS = ['say', 'title', 'expect', 'view', 'point', 'hide', 'show'] as const;
 
 export type StoryWord = (typeof STORY_WORDS)[number];
 
