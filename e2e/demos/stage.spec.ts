@@ -130,3 +130,16 @@ test('a story that is fitted to a length has that length, and the same journal',
   expect(Math.abs((await measure(play, holds)).now() - 20_000)).toBeLessThan(100);
   expect(hashes.size).toBe(1);
 });
+
+test('a log cell does not say what hidden work wrote', async ({ page, baseURL }) => {
+  const demo = new Demo(page, baseURL!, Infinity);
+  await demo.open('?seed=7', { exact });
+  await demo.unseen(async () => {
+    await demo.run('delete joe');
+    await demo.see(DONE);
+  });
+  await expect(demo.loom.getByRole('button', { name: /^entry \d+, earlier/ })).toHaveCount(3);
+  await expect(demo.loom.getByRole('button', { name: /delete joe/ })).toHaveCount(0);
+  await demo.view('logs');
+  await expect(demo.loom.locator('#root')).toContainText('earlier');
+});

@@ -112,8 +112,10 @@ export async function makeFilm(args: string[]): Promise<void> {
       if (stretch.tail > 0) await demo.rest(stretch.tail / 1000);
       return demo;
     };
+    let passes = 0;
     const measure = async (factor: number): Promise<FilmTimes> => {
-      progress.show(() => 'Measuring the film.');
+      passes += 1;
+      progress.show(() => `Measuring the film, pass ${passes}.`);
       const stopwatch = new Stopwatch();
       const { page } = await shoot(stopwatch, { ...UNSTRETCHED, play: factor });
       await page.close();

@@ -69,3 +69,10 @@ test('allowing `isolate` allows it for a zone, but no other partition', async ()
   expect(await attemptWith(scene, ['isolate zone=east'])).toMatchObject({ solved: true });
   expect(await attemptWith(scene, ['partition s3|s1'])).toMatchObject({ solved: false });
 });
+
+test('a wrong way that wins in the right order says which command met each goal', async () => {
+  const wrong = [['kill s3', 'kill s6', 'put cart 2']];
+  expect(await remarksOn({ wrong })).toEqual([
+    [false, expect.stringContaining('“cart is 2” was met after `put cart 2`.')],
+  ]);
+});

@@ -1,13 +1,16 @@
 // Checks a challenge for its author. Its sample solutions must solve it, but its `wrong` attempts and doing nothing must
 // not.
 
+import { must } from '../base/assert.ts';
+import { printCommand } from '../lab/commands/print-command.ts';
 import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { paragraph, t } from '../language/translate.ts';
 import { checkVariations, orderRemedy } from './check-variations.ts';
 import { attemptIn } from './play-attempt.ts';
-import { playScene } from './play-scene.ts';
+import { playScene, type PlayedScene } from './play-scene.ts';
 import type { Scene } from './scene-format.ts';
 import type { SceneFinding } from './scene-warnings.ts';
+import { sceneText } from './scene-words.ts';
 
 export async function checkChallenge(
   scene: Scene,
@@ -22,7 +25,10 @@ export async function checkChallenge(
   ): Promise<SceneFinding> => {
     const played = await playScene(scene);
     const { solved, says } = await attemptIn(played, scene, lines);
-    const remedy = solved && field[0] === 'wrong' ? orderRemedy(scene, played) : null;
+    const remedy =
+      solved && field[0] === 'wrong'
+        ? (orderRemedy(scene, played) ?? goalMoments(scene, played))
+        : null;
     const outcome = remedy === null ? says : paragraph([t('{text}.', { text: says }), remedy]);
     return {
       ok: solved === (field[0] === 'solution'),
@@ -40,4 +46,19 @@ export async function checkChallenge(
   // Variations say nothing new while a solution loses or anything wins.
   const notes = variesSolutions && canBeSolved && idle.ok ? await checkVariations(scene) : [];
   return [...findings, idle, ...notes];
+}
+
+/** Says after which of the attempt's commands each goal was met, which shows the author the goal that is too loose. */
+function goalMoments(scene: Scene, { lab, referee }: PlayedScene): string {
+  const { goals, scripted } = must(referee, 'a referee').attempt;
+  const commands = lab.conductor.commands.slice(scripted);
+  return paragraph(
+    must(scene.challenge, 'a challenge').goals.map(({ text }, i) => {
+      const goal = sceneText(scene, text);
+      const cause = commands.findLast(({ at }) => at <= Math.round((goals[i] ?? 0) * 1000));
+      return cause === undefined
+        ? t('“{goal}” held from the start.', { goal })
+        : t('“{goal}” was met after `{line}`.', { goal, line: printCommand(cause.command) });
+    }),
+  );
 }

@@ -6,6 +6,7 @@ import { attemptFailureWords, unmetGoals } from './attempt.ts';
 import { playScene, type PlayedScene } from './play-scene.ts';
 import type { Referee } from './referee.ts';
 import type { Scene } from './scene-format.ts';
+import { sceneText } from './scene-words.ts';
 
 /** Virtual time that a challenge gets to settle after the last line of an attempt. */
 const SETTLE_TIME = 30_000_000;
@@ -52,10 +53,15 @@ export async function attemptIn(
     };
   if (failed !== null) return { solved: false, says: attemptFailureWords(scene, failed) };
   const goals = unmetGoals(scene, judge.attempt).join('; ');
+  const early = judge.attempt.early.map((i) =>
+    sceneText(scene, scene.challenge?.goals[i]?.text ?? ''),
+  );
   const says =
-    judge.attempt.early.length === 0
+    early.length === 0
       ? t('not solved: {goals}', { goals })
-      : t('not solved, because a `then` goal was true too early: {goals}', { goals });
+      : t('not solved, because a `then` goal was true too early: {goals}', {
+          goals: early.join('; '),
+        });
   return { solved: false, says };
 }
 

@@ -181,7 +181,8 @@ const world: FieldDescriptions<AlternativeRunSource> = {
 };
 
 const challenge: FieldDescriptions<ChallengeSource> = {
-  task: () => t('what to reach, as a request: `Make two stores lead at once.`'),
+  task: () =>
+    t('what to reach, as a request of at most 120 characters: `Make two stores lead at once.`'),
   solved: () => t('the headline when it is reached: `Two stores led at once.`'),
   because: () => t('why it worked, shown after a win: one text, or a list of reasons'),
   moment: () => t('what the picture shows after a win, if not the instant of the win'),

@@ -32,6 +32,10 @@ export function writeSceneLink(scene: Scene): Read<{ readonly fragment: string }
 
 export const isSceneLink = (fragment: string): boolean => fragment.startsWith(PREFIX);
 
+/** Whether an address's `scene` is a file's path, as opposed to a lesson's id or a link. */
+export const isFileSource = (source: string): boolean =>
+  !isSceneLink(source) && /[/.]/.test(source);
+
 /** Decodes a scene from a URL fragment. Returns an error result for bad input instead of throwing. */
 export function readSceneLink(fragment: string): Read<{ readonly scene: Scene }> {
   const body = readBody(fragment.slice(PREFIX.length).trim(), 'lesson');

@@ -2,7 +2,7 @@
 // cluster is paused while it is open. The scene's commands bypass the session that views use, so they can be
 // distinguished from the user's commands.
 
-import { asWork } from '../protocol/pending-work.ts';
+import { asWork, UNSEEN_WORK } from '../protocol/pending-work.ts';
 import { MEANINGS } from '../../lab/dialects/meanings.ts';
 import { t } from '../../language/translate.ts';
 import { dialectOfScene } from '../../scenes/scene-dialect.ts';
@@ -76,8 +76,7 @@ export function newSceneSession(
       if (scene.pace === 'fast') return work();
       isUnseen = true;
       scene.onUnseen(true);
-      // As pending work, it keeps a film from taking a frame before it is over.
-      return asWork('unseen', work()).finally(() => {
+      return asWork(UNSEEN_WORK, work()).finally(() => {
         isUnseen = false;
         scene.onUnseen(false);
       });

@@ -3,7 +3,10 @@
 
 const pending = new Set<{ readonly name: string }>();
 
-/** Registers pending work until the returned function is called. `name` is only for debugging. */
+/** The name of a lesson's hidden lines as pending work. A film takes no frame while they run. */
+export const UNSEEN_WORK = 'unseen';
+
+/** Registers pending work until the returned function is called. */
 export function beginWork(name: string): () => void {
   const work = { name };
   pending.add(work);

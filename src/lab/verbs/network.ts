@@ -29,6 +29,7 @@ export const NETWORK_VERBS: readonly Verb[] = [
         t(
           'Cuts all links between the sides. With --oneway, only what the first side sends is lost.',
         ),
+        t('A node that is on neither side, such as a client or PD, still reaches both.'),
         t('zone=east means all nodes in that zone.'),
       ]),
     example: 'partition s1|s2,s3',

@@ -8,6 +8,7 @@ import type { NodeId } from '../../tikv/ids.ts';
 import { own } from '../state/copy-on-write.ts';
 import { SETUP_OPS_KEPT } from '../state/samples.ts';
 import type { World } from '../state/world.ts';
+import { isHiddenWork } from './fold-hidden.ts';
 
 const withKeys = (keys: readonly Bytes[], more: readonly Bytes[]): Bytes[] =>
   [...new Set([...keys, ...more])].toSorted();
@@ -16,6 +17,7 @@ export function foldMarked(world: World, op: number, request: ClientRequest, mar
   const samples = own(world, world, 'samples');
   if (mark.isOpening || isSetup({ mark }))
     samples.setupOps = [...samples.setupOps, op].slice(-SETUP_OPS_KEPT);
+  if (isHiddenWork(mark)) samples.hiddenOps = [...samples.hiddenOps, op].slice(-SETUP_OPS_KEPT);
   if (mark.role === 'sample' && 'value' in request)
     samples.raw = withKeys(samples.raw, [request.key]);
   if (mark.role === 'convert' && request.type === 'txn-put')

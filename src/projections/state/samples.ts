@@ -16,6 +16,8 @@ export interface SampleKeys {
   readonly unused: readonly Bytes[];
   /** The operations that Loom ran to prepare the cluster, oldest first. */
   readonly setupOps: readonly number[];
+  /** Those of them that an author hid, as opposed to those that a button or a new cluster needs. */
+  readonly hiddenOps: readonly number[];
   /** The log entries that `setupOps` produced. */
   readonly setupEntries: readonly EntryPlace[];
   /** Until this time, events count as the effects of hidden work. */

@@ -146,6 +146,7 @@ export function newWorld(): World {
       given: [],
       unused: [],
       setupOps: [],
+      hiddenOps: [],
       setupEntries: [],
       hiddenUntil: 0,
     },

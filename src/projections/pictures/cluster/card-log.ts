@@ -5,8 +5,8 @@ import { entryAt } from '../../state/log-window.ts';
 import type { LogEntry, Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { entryState, lastIndexOf, type EntryState } from '../../topics/raft/entry-state.ts';
-import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
-import { entryLabel, entryLines, shortEntryLabel } from './entry-label.ts';
+import { isHiddenEntry, isSetupEntry } from '../../topics/raft/setup-entry.ts';
+import { entryLabel, entryLines, hiddenLabel, shortEntryLabel } from './entry-label.ts';
 import { overrules } from './write-outcome.ts';
 
 export interface LogCell {
@@ -70,7 +70,13 @@ export function cardLog(
       isDoomed: index > replica.commit && group.some((other) => overrules(other, entry)),
       ...(content.type === 'empty' && { beginsTerm: true }),
       ...(isSetupEntry(world, replica.region, entry) && { isSetup: true }),
+      ...(isHiddenEntry(world, replica.region, entry) && hiddenCell()),
       ...(group.some(differs) && { isDisputed: true }),
     };
   });
+}
+
+function hiddenCell(): Partial<LogCell> {
+  const label = hiddenLabel();
+  return { label, lines: [label], shortLabel: undefined, isSetup: true };
 }

@@ -118,6 +118,8 @@ export const shortEntryLabel = (content: EntryContent): string | undefined =>
 
 export const setupLabel = (): string => t('setup');
 
+export const hiddenLabel = (): string => t('earlier (context: a log entry)');
+
 export interface EntryDisplay {
   readonly label: string;
   /** Set for entries that Loom wrote to prepare the cluster. Their cells are gray. */

@@ -4,7 +4,12 @@
 import { readHandIn, type HandIn } from '../../../grading/hand-in.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { carriedScene, isSceneLink, readSceneLink } from '../../../scenes/scene-link.ts';
+import {
+  carriedScene,
+  isFileSource,
+  isSceneLink,
+  readSceneLink,
+} from '../../../scenes/scene-link.ts';
 import { readSceneText } from '../../../scenes/scene-yaml.ts';
 import { isCurrent, type Navigation } from '../../navigation/navigate.ts';
 import { refuseAddress } from '../cluster-screen.ts';
@@ -60,7 +65,7 @@ export function storeSceneText(text: string, store = storeScene): SceneResult {
 
 export async function sceneAt(source: string, isReturn: boolean): Promise<SceneResult> {
   if (isSceneLink(source)) return linkedScene(source, isReturn);
-  if (!/[/.]/.test(source)) return sceneNamed(source);
+  if (!isFileSource(source)) return sceneNamed(source);
   return readBeside(source, 'lesson', async (text) => {
     const read = storeSceneText(text, storeLinkedScene);
     if (read.ok) return read;

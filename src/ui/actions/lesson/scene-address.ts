@@ -3,7 +3,7 @@
 
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { writeSceneLink } from '../../../scenes/scene-link.ts';
+import { isFileSource, writeSceneLink } from '../../../scenes/scene-link.ts';
 import { print } from '../../navigation/address.ts';
 import { replaceRoute, routeNow, useNavigation } from '../../navigation/navigate.ts';
 import type { SceneAnchor } from '../../navigation/route.ts';
@@ -43,6 +43,8 @@ function writePlace(): void {
   const place = placeNow(isPresenting ? { ...state, asking: isQuestionShown(state) } : state);
   if (route.screen === 'slides') return replaceRoute({ ...route, place });
   if (route.screen !== 'scene') return;
+  // The address of a file on the server stays, so that a reload shows what its author has changed since.
+  if (isFileSource(route.source)) return replaceRoute({ ...route, place });
   const result = sourceOf(state.scene);
   replaceRoute({ ...route, source: result.ok ? result.source : route.source, place });
 }

@@ -3,7 +3,7 @@
 // Untranslated file: only programs see these messages.
 
 import { must } from '../../../base/assert.ts';
-import { pendingWork } from '../../../browser/protocol/pending-work.ts';
+import { pendingWork, UNSEEN_WORK } from '../../../browser/protocol/pending-work.ts';
 import { FRAMES_PER_SECOND } from '../../../browser/protocol/remote.ts';
 import type { UntilAnswer } from '../../../lab/verbs/answers.ts';
 import { isAlive } from '../../../projections/topics/cluster/selectors.ts';
@@ -73,7 +73,7 @@ function hasGoal(): boolean {
  * It also waits for a lesson's hidden lines, which must take no frames.
  */
 async function afterCalls(): Promise<void> {
-  if (pendingWork().some((name) => name.startsWith('program') || name === 'hidden lines'))
+  if (pendingWork().some((name) => name.startsWith('program') || name === UNSEEN_WORK))
     await settled();
 }
 

@@ -26,6 +26,7 @@ import { ChallengeLine } from './challenge-line.tsx';
 import { KeyTools, send } from './key-tools.tsx';
 import { OperatorConsole } from './operator-console.tsx';
 import { hasBusyStores, usesPdCtl } from './operator-lines.ts';
+import { NetworkTools } from './network-tools.tsx';
 import { ReplicaMoves } from './replica-moves.tsx';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
@@ -102,6 +103,7 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
           </Button>
           <span className="top-line" aria-hidden="true" />
           <Tools allow={allow} />
+          {custom !== null && <NetworkTools allow={allow} />}
           {isCapacity && <CapacityTools allow={allow} />}
           {custom !== null && allow.includes('operator') && <ReplicaMoves />}
           {custom !== null && <KeyTools key={custom.id} scene={custom} allow={allow} />}

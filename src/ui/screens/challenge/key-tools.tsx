@@ -1,6 +1,6 @@
 // Renders the buttons that write and read a custom challenge's own keys, and the fields for any other key.
 
-import { Fragment, useMemo, useState, type ReactNode } from 'react';
+import { Fragment, useMemo, useState, type CSSProperties, type ReactNode } from 'react';
 import { bytesOf } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import { plainKind } from '../../../projections/explanations/actions/key-kinds.ts';
@@ -27,6 +27,8 @@ export function send({ session, source }: Live, client: NodeId, plain: KeyReques
 
 /** More writes would crowd the toolbar, and the fields reach the rest. */
 const WRITES_MAX = 3;
+
+const CHARACTERS_SHOWN = 16;
 
 interface Props {
   readonly scene: Scene;
@@ -58,6 +60,7 @@ export function KeyTools({ scene, allow }: Props): ReactNode {
       {label}{' '}
       <input
         className="input"
+        style={{ '--characters': Math.min(typed[name].length, CHARACTERS_SHOWN) } as CSSProperties}
         value={typed[name]}
         onChange={({ target }) => setEdits({ ...edits, [name]: target.value })}
       />

@@ -46,3 +46,15 @@ test('a replica moves with two clicks', async () => {
   await page.click('S3 → S6');
   expect(await lastCommands(page)).toEqual(['operator add transfer-peer r1 s3 s6']);
 });
+
+test('the network is partitioned and healed from the toolbar, in one action each', async () => {
+  const page = await open(zoneChallenge({ allow: ['partition', 'heal'] }));
+  await page.click('Partition');
+  for (const store of ['S1', 'S2']) await page.click(store, { role: 'menuitemcheckbox' });
+  await page.click('Cut these off from the rest');
+  await page.click('Heal the network');
+  expect(await lastCommands(page, 2)).toEqual([
+    expect.stringMatching(/^partition s1,s2\|s3,/),
+    'heal',
+  ]);
+});

@@ -10,7 +10,7 @@ import { useLive, usePastView, useSessionState } from '../../state/cluster/live.
 interface Props {
   readonly max: number;
   readonly step: number;
-  /** The slider positions at which to draw a tick, one for each user action. */
+  /** The slider positions at which to draw a tick, one for each user action or lesson step. */
   readonly marks?: readonly number[];
   /** These two functions receive the past time being shown, or null for the present. */
   readonly positionOf: (past: Micros | null) => number;

@@ -93,6 +93,7 @@ function StepPlayer(): ReactNode {
     <Controls
       max={steps}
       step={isTimeSlider ? 0.005 : 0.05}
+      marks={Array.from({ length: steps - 1 }, (_, i) => i + 1)}
       positionOf={(past) => at - 1 + fractionAt([segmentOf(live)], past ?? Infinity)}
       wordsOf={(past) =>
         isTimeSlider ? timeWords(past) : t('Step {at} of {steps}', { at, steps })

@@ -16,6 +16,9 @@ import { Chip } from '../../views/highlights/chip.tsx';
 import { isOffScript, useEmbed } from './embed-store.ts';
 import { useStepCaption } from '../../state/lesson/step-caption.ts';
 
+/** The length up to which a text reads as one statement, and so may be set like a heading. */
+const SHORT = 120;
+
 export function EmbedWords(): ReactNode {
   const state = useScene();
   const isPast = useIsPast();
@@ -54,7 +57,7 @@ export function EmbedWords(): ReactNode {
       >
         {lastAsk && <p>{renderText(lastAsk.question)}</p>}
         {head !== null && <h1>{head}</h1>}
-        <p className="embed-reason">
+        <p className="embed-reason" data-short={lines.join().length <= SHORT || undefined}>
           {stretches?.map((segment, i) => <Chip key={i} stretch={segment} />) ?? lines}
         </p>
         {note !== null && steps.length <= note.until && <p>{note.text}</p>}

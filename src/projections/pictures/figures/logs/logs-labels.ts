@@ -1,7 +1,7 @@
 // Produces the short labels for the cells, cards and footers of the Logs figure.
 
 import { t } from '../../../../language/translate.ts';
-import { entryLabel, setupLabel } from '../../cluster/entry-label.ts';
+import { entryLabel, hiddenLabel, setupLabel } from '../../cluster/entry-label.ts';
 import { roleLabel } from '../../../topics/raft/replica-words.ts';
 import type { Hue } from '../kit/figure.ts';
 import type { ClientWrite } from './client-writes.ts';
@@ -10,8 +10,10 @@ import type { LogsFacts, LogsRow } from './logs-facts.ts';
 import type { FigureEntry } from './replica-logs.ts';
 
 /** Returns an entry's label. It allows longer keys and values than usual, because this figure's cells are large. */
-export const contentLabel = ({ content, isSetup }: FigureEntry): string =>
-  isSetup ? setupLabel() : entryLabel(content, 40);
+export function contentLabel({ content, isSetup, isHidden }: FigureEntry): string {
+  if (isHidden) return hiddenLabel();
+  return isSetup ? setupLabel() : entryLabel(content, 40);
+}
 
 /** Names an entry for use in a sentence. A put is named by what it writes, and any other entry by its index. */
 export const entryName = (entry: FigureEntry): string =>

@@ -6,7 +6,7 @@ import { lastIndexOf } from '../../../topics/raft/entry-state.ts';
 import { entryAt } from '../../../state/log-window.ts';
 import type { LogEntry, Replica } from '../../../state/raft.ts';
 import type { FigureRun } from '../kit/run.ts';
-import { isSetupEntry } from '../../../topics/raft/setup-entry.ts';
+import { isHiddenEntry, isSetupEntry } from '../../../topics/raft/setup-entry.ts';
 import { shownContent } from '../../../topics/raft/shown-content.ts';
 import { spaceOfWrite } from '../kit/entry-put.ts';
 import type { KeySpace } from '../../../../tikv/raftstore/key-space.ts';
@@ -16,6 +16,7 @@ export type FigureEntry = Pick<LogEntry, 'index' | 'term' | 'content'> & {
   /** The kind of key, if the entry is a put or a delete. */
   readonly space: KeySpace;
   readonly isSetup?: true;
+  readonly isHidden?: true;
 };
 
 export function figureEntryOf({ index, term, content }: Omit<LogEntry, 'digest'>): FigureEntry {
@@ -26,6 +27,7 @@ export interface ReplicaLog {
   readonly store: NodeId;
   readonly replica: Replica;
   readonly isSetup: (entry: LogEntry) => boolean;
+  readonly isHidden: (entry: LogEntry) => boolean;
   readonly isVoter: boolean;
   readonly isDestroyed: boolean;
   /** The first index. Earlier entries were compacted or arrived in a snapshot. */
@@ -60,6 +62,7 @@ function logOf(run: FigureRun, replica: Replica, isVoter: boolean, start: number
     store,
     replica,
     isSetup: (entry) => isSetupEntry(world, replica.region, entry),
+    isHidden: (entry) => isHiddenEntry(world, replica.region, entry),
     isVoter,
     isDestroyed,
     first: hasLog ? log.firstIndex : 0,
@@ -80,10 +83,17 @@ export function logsOf(run: FigureRun, region: RegionId, start: number): Replica
 }
 
 /** Returns the entry at `index`, even if a power cut or a destroyed disk has erased it from the store. */
-export function rememberedAt({ replica, isSetup }: ReplicaLog, index: number): FigureEntry | null {
+export function rememberedAt(
+  { replica, isSetup, isHidden }: ReplicaLog,
+  index: number,
+): FigureEntry | null {
   const entry = entryAt(replica.log, index);
   if (entry === null) return null;
-  return { ...figureEntryOf(entry), ...(isSetup(entry) && { isSetup: true }) };
+  return {
+    ...figureEntryOf(entry),
+    ...(isSetup(entry) && { isSetup: true }),
+    ...(isHidden(entry) && { isSetup: true, isHidden: true }),
+  };
 }
 
 export const isSameEntry = (a: FigureEntry | null, b: FigureEntry | null): boolean =>
