@@ -165,7 +165,7 @@ test('curly quotes that the reader straightens are not mistakes', async () => {
   expect(await reportsOn(text)).toEqual([expect.stringMatching(/^Line 38/)]);
 });
 
-test.each(['', 'Dear class', 'name: Ann', 'format: loom/2\nscript: 1', 'script: *a'])(
+test.each(['', 'Dear class', 'name: Ann', 'format: loom/9\nscript: 1', 'script: *a'])(
   '%j is refused once, not field by field',
   async (text) => {
     expect(await reportsOn(text)).toHaveLength(1);

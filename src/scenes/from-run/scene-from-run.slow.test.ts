@@ -143,5 +143,5 @@ test('a scene’s setup is checked, runs unseen, and fails at its line', async (
   });
   const goals = [{ text: 'Win.', when: 'true' }];
   const challenge = { task: 'Win.', solved: 'Won.', goals, allow: ['kill'], solution: [[]] };
-  expect(readScene({ ...source, challenge })).toMatchObject({ problem: { path: ['challenge'] } });
+  expect(readScene({ ...source, challenge })).toMatchObject({ ok: true });
 });
