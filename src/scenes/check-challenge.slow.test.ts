@@ -21,6 +21,16 @@ test('with `then`, only the right order wins', async () => {
   expect(await remarksOn({ wrong: [WRITE_FIRST] })).toEqual([]);
 });
 
+test('with `then`, a write that is still under way at the kill came too early', async () => {
+  const hasty = ['put cart 2 &', 'kill zone=east'];
+  expect(await attemptWith(zoneChallenge(), hasty)).toMatchObject({
+    solved: false,
+    says: expect.stringContaining('too early: cart is 2'),
+  });
+  const quick = ['kill zone=east &', 'put cart 2 &'];
+  expect(await attemptWith(zoneChallenge(), quick)).toMatchObject({ solved: true });
+});
+
 test('without `then`, a note names the order that also wins', async () => {
   const solution = [['kill s3', 'kill s6', 'put cart 2']];
   expect(await remarksOn({ goals: UNORDERED, solution })).toEqual([

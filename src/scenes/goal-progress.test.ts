@@ -33,7 +33,11 @@ test.each([
   }));
   let states: GoalState[] = [];
   for (const [at, holds] of records.split(' ').entries())
-    states = nextGoalStates(goals, states, (i) => holds[i] === '1', at);
+    states = nextGoalStates(goals, states, (i) => holds[i] === '1', {
+      at,
+      lastRequest: 0,
+      lastOther: 0,
+    });
   const signs = states.map(({ metAt, isEarly }) => (metAt === null ? (isEarly ? '!' : '-') : 'x'));
   expect(signs.join('')).toBe(expected);
 });

@@ -9,16 +9,28 @@ export interface GoalState {
   readonly held: boolean | null;
   /** Whether it is a `then` goal whose condition holds, but became true too early to count. */
   readonly isEarly: boolean;
+  /** The student's last action other than a request when the goal was met, counted from 1. */
+  readonly afterAction?: number;
+}
+
+/** The moment of a record: its time in milliseconds, and the student's latest actions, which are 0 before the first. */
+export interface GoalMoment {
+  readonly at: number;
+  readonly lastRequest: number;
+  readonly lastOther: number;
 }
 
 export const UNJUDGED: GoalState = { metAt: null, held: null, isEarly: false };
 
-/** Returns the goals' states after a record at `at` milliseconds. `holds` evaluates the condition of one goal. */
+/** Matches a condition about what a request writes or answers. */
+const ABOUT_REQUESTS = /\b(?:key|ops?|client)\s*\(/;
+
+/** Returns the goals' states after a record. `holds` evaluates the condition of one goal. */
 export function nextGoalStates(
   goals: readonly GoalSource[],
   before: readonly GoalState[],
   holds: (index: number) => boolean,
-  at: number,
+  moment: GoalMoment,
 ): GoalState[] {
   const states: GoalState[] = [];
   for (const [i, goal] of goals.entries()) {
@@ -26,8 +38,12 @@ export function nextGoalStates(
     // A goal stays met, except for an `end` goal, which lapses when its condition does.
     const isSettled = state.metAt !== null && goal.end !== true;
     // The previous goal's new state is used, so that one record can meet a whole chain.
-    const isItsTurn = (states.at(-1)?.metAt ?? null) !== null;
-    states.push(isSettled ? state : nextState(goal, state, { held: holds(i), isItsTurn, at }));
+    const { metAt = null, afterAction = 0 } = states.at(-1) ?? {};
+    // A write that is sent just before a kill takes effect just after it, but the student still wrote first.
+    const isOvertaken =
+      moment.lastRequest > 0 && moment.lastRequest < afterAction && ABOUT_REQUESTS.test(goal.when);
+    const isItsTurn = metAt !== null && !isOvertaken;
+    states.push(isSettled ? state : nextState(goal, state, { held: holds(i), isItsTurn, moment }));
   }
   return states;
 }
@@ -35,12 +51,13 @@ export function nextGoalStates(
 function nextState(
   goal: GoalSource,
   state: GoalState,
-  { held, isItsTurn, at }: { held: boolean; isItsTurn: boolean; at: number },
+  { held, isItsTurn, moment }: { held: boolean; isItsTurn: boolean; moment: GoalMoment },
 ): GoalState {
   if (!held) return { metAt: null, held, isEarly: false };
   const becameTrue = state.held === false;
-  if (state.metAt !== null || goal.then !== true || (becameTrue && isItsTurn))
-    return { metAt: state.metAt ?? at, held, isEarly: false };
+  if (state.metAt !== null) return state;
+  if (goal.then !== true || (becameTrue && isItsTurn))
+    return { metAt: moment.at, held, isEarly: false, afterAction: moment.lastOther };
   // A condition that has held from the start is not early yet, because meeting the previous goal may make it false.
   return { metAt: null, held, isEarly: state.isEarly || becameTrue || isItsTurn };
 }

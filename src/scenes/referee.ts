@@ -22,7 +22,7 @@ import {
 } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
-import { nextGoalStates, type GoalState } from './goal-progress.ts';
+import { nextGoalStates, type GoalMoment, type GoalState } from './goal-progress.ts';
 import type { Challenge, Scene } from './scene-format.ts';
 import { isQuiet } from '../lab/conditions/vocabulary.ts';
 import type { ClusterLab } from '../lab/lab.ts';
@@ -42,6 +42,8 @@ const NEW_ATTEMPT = {
   because: null,
   endsAt: null,
 };
+
+const NO_ACTIONS = { lastRequest: 0, lastOther: 0 };
 
 /** How far ahead `dueAt` looks, in milliseconds. */
 const LONGEST_COUNTDOWN = 600_000;
@@ -111,6 +113,7 @@ export class Referee {
   /** How many commands the whole script issues, or null while it is playing. The attempt begins after the last one. */
   #scripted: number | null;
   #goalStates: readonly GoalState[] = [];
+  #latest: Omit<GoalMoment, 'at'> = NO_ACTIONS;
   #attempt: ChallengeAttempt;
   #winningRecord: number | null = null;
   /**
@@ -270,6 +273,7 @@ export class Referee {
   #beginAfterCommand(): void {
     this.#attempt = this.#newAttempt(this.#attempt.scripted + 1);
     this.#goalStates = [];
+    this.#latest = NO_ACTIONS;
     this.#winningRecord = null;
     this.#instantStart = null;
   }
@@ -285,7 +289,10 @@ export class Referee {
     const violation = allowanceViolation(this.allowance, command);
     if (violation !== null) return this.#change({ failed: violation });
     if (command.type === 'mutate') return this.#change({ rule: command.on ? command.rule : null });
-    this.#change({ actions: this.#attempt.actions + 1 });
+    const actions = this.#attempt.actions + 1;
+    const isRequest = command.type === 'request' || command.type === 'continue-commit';
+    this.#latest = { ...this.#latest, [isRequest ? 'lastRequest' : 'lastOther']: actions };
+    this.#change({ actions });
   }
 
   #judge(at: number): void {
@@ -298,7 +305,10 @@ export class Referee {
     if (at / 1000 > (this.#attempt.endsAt ?? Infinity))
       return this.#change({ failed: { kind: 'time-over' } });
     const holds = (i: number): boolean => this.#holds(must(this.#goals[i], 'a goal'));
-    this.#goalStates = nextGoalStates(goals, this.#goalStates, holds, at / 1000);
+    this.#goalStates = nextGoalStates(goals, this.#goalStates, holds, {
+      ...this.#latest,
+      at: at / 1000,
+    });
     const met = this.#goalStates.map(({ metAt }) => metAt);
     const early = this.#goalStates.flatMap(({ isEarly }, i) => (isEarly ? i : []));
     if (!equalPlain(met, this.#attempt.goals)) this.#change({ goals: met });

@@ -1,7 +1,7 @@
 // Renders a challenge's text column: the task during the attempt, and the result afterward.
 
 import { useEffect, type ReactNode } from 'react';
-import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
+import { tellsStories, type Challenge, type Scene } from '../../../scenes/scene-format.ts';
 import { t } from '../../../language/translate.ts';
 import { attemptFailureWords, earlyGoalWords } from '../../../scenes/attempt.ts';
 import { sceneText, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
@@ -85,7 +85,9 @@ function Task({ scene, challenge }: Props): ReactNode {
   return (
     <>
       <h2 className="lesson-head">{sceneText(scene, challenge.task)}</h2>
-      {failed === null && hasBriefing(scene, challenge) && <Briefing scene={scene} />}
+      {failed === null && hasBriefing(scene, challenge, attempt?.actions ?? 0) && (
+        <Briefing scene={scene} />
+      )}
       <Goals goals={challenge.goals} met={goals.map((at) => at !== null)} />
       {earlyGoalWords(scene, attempt).map((words) => (
         <p key={words} className="lesson-rule">
@@ -124,11 +126,13 @@ function Task({ scene, challenge }: Props): ReactNode {
 
 /**
  * A script of one step only prepares the cluster, unless an operator needs its facts. The text of a final question has
- * been read before the challenge starts.
+ * been read before the challenge starts. A story's last sentence describes one moment, so it leaves at the first action.
  */
-const hasBriefing = (scene: Scene, challenge: Challenge): boolean =>
-  scene.script.at(-1)?.ask === null &&
-  (scene.script.length > 1 || usesPdCtl(challenge) || hasBusyStores(scene));
+function hasBriefing(scene: Scene, challenge: Challenge, actions: number): boolean {
+  if (scene.script.at(-1)?.ask !== null) return false;
+  if (usesPdCtl(challenge) || hasBusyStores(scene)) return true;
+  return scene.script.length > 1 && (actions === 0 || !tellsStories(scene));
+}
 
 /** Shows the last step's text, which the challenge would otherwise replace at once. */
 function Briefing({ scene }: { scene: Scene }) {

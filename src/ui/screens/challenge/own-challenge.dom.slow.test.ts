@@ -58,3 +58,15 @@ test('the network is partitioned and healed from the toolbar, in one action each
     'heal',
   ]);
 });
+
+test('a story’s last sentence leaves once the student acts', async () => {
+  const script = [
+    { id: 'write', do: ['put cart 1'], say: 'The cart is written.' },
+    { id: 'well', say: 'All zones are up.' },
+  ];
+  const scene = zoneChallenge({}, { script });
+  const page = await openPage(`?storage=memory&step=2${accepted(writeSceneLink(scene)).fragment}`);
+  expect(page.text(/^Challenge:/)).toMatch(/All zones are up/);
+  await killEast(page);
+  expect(page.text(/^Challenge:/)).not.toMatch(/All zones are up/);
+});
