@@ -43,8 +43,10 @@ function writePlace(): void {
   const place = placeNow(isPresenting ? { ...state, asking: isQuestionShown(state) } : state);
   if (route.screen === 'slides') return replaceRoute({ ...route, place });
   if (route.screen !== 'scene') return;
-  // The address of a file on the server stays, so that a reload shows what its author has changed since.
-  if (isFileSource(route.source)) return replaceRoute({ ...route, place });
+  // The address of a file on the server stays, so that a reload shows what its author has changed since. A challenge's
+  // file has its solutions, so its address becomes that of the students' copy.
+  if (isFileSource(route.source) && state.scene.challenge === null)
+    return replaceRoute({ ...route, place });
   const result = sourceOf(state.scene);
   replaceRoute({ ...route, source: result.ok ? result.source : route.source, place });
 }
