@@ -60,10 +60,7 @@ test('a script and its lesson, also as YAML, have one journal', async () => {
     }
     compared += 1;
   });
-  await fc.assert(property, {
-    seed: Number(process.env['SEED'] ?? 1),
-    numRuns: Number(process.env['RUNS'] ?? 25),
-  });
+  await fc.assert(property, { seed: 1, numRuns: 25 });
   expect(compared).toBeGreaterThan(15);
 });
 
