@@ -16,6 +16,6 @@ test('a slow trial of an action is not reported as a replay of the history', asy
     const { phase } = session.state();
     if (phase.name === 'rerunning') reruns.add(phase.whose);
   });
-  expect(await call.run('try split')).toMatchObject({ ok: true });
+  expect(await call.run('try tie')).toMatchObject({ ok: true });
   expect([...reruns]).toEqual(['trial']);
 });
