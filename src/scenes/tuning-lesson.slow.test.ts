@@ -36,4 +36,9 @@ test('a lesson can tune in its setup, with a button, and in its challenge', asyn
   expect(await problemsOf(LESSON)).toEqual([]);
   const challenge = LESSON.replace('setup: [wait 2s, tune replicas 1], ', '') + CHALLENGE;
   expect(await problemsOf(challenge)).toEqual([]);
+  const joined = challenge.replace(
+    'do: tune replicas 5',
+    'do: [join s4, join s5, tune replicas 5]',
+  );
+  expect(await problemsOf(joined)).toEqual([]);
 });
