@@ -2,6 +2,7 @@
 
 import { Document, isScalar, visit } from 'yaml';
 import { refuse } from '../lab/recording/recording-format.ts';
+import { inLine } from '../lab/script-runs/in-line.ts';
 import { t } from '../language/translate.ts';
 import { SCENE_LENGTH_MAX } from '../scenes/scene-yaml.ts';
 import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
@@ -30,7 +31,7 @@ function parseExperiment(text: string): YamlRead<ParsedExperiment> {
   if (truncation === undefined) return read;
   // Reject the file if YAML silently dropped part of a value. Losing a leading `!` would invert a condition.
   return {
-    ...refuse(t('Line {line}: {problem}', { line: truncation.line, problem: truncation.message })),
+    ...refuse(inLine(truncation.line, truncation.message)),
     mistake: truncation,
   };
 }

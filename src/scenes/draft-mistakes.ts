@@ -4,7 +4,7 @@ import { isMap } from 'yaml';
 import { normalizeLines } from '../lab/files/decode.ts';
 import { isScriptText } from '../lab/files/is-script.ts';
 import { straightened } from '../lab/syntax/curly-quotes.ts';
-import { t } from '../language/translate.ts';
+import { inLine } from '../lab/script-runs/in-line.ts';
 import { cutsIn } from './cut-text.ts';
 import { DraftFields } from './draft-fields.ts';
 import { repairSyntax } from './draft-syntax.ts';
@@ -53,7 +53,7 @@ const hasLine = (mistakes: readonly YamlLineProblem[], line: number): boolean =>
 const withReason = ({ line, message }: YamlLineProblem) => ({
   line,
   message,
-  reason: t('Line {line}: {problem}', { line, problem: message }),
+  reason: inLine(line, message),
 });
 
 function examine(draft: string): DraftReport {

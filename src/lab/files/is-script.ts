@@ -26,6 +26,6 @@ export function isScriptText(text: string): boolean {
   return 2 * lines.filter(isScriptLine).length >= lines.length && !looksLikeSchedule(text);
 }
 
-/** Whether the text is a script with a `say` line. The page opens such a file as a lesson, and any other as a cluster. */
-export const tellsStory = (text: string): boolean =>
-  isScriptText(text) && text.split(/\r\n?|\n/).some((line) => storyLineOf(line)?.word === 'say');
+/** Whether a script has a `say` line. The page opens such a script as a lesson, and any other as a cluster. */
+export const hasSayLine = (script: string): boolean =>
+  script.split(/\r\n?|\n/).some((line) => storyLineOf(line)?.word === 'say');

@@ -1,4 +1,4 @@
-// Puts a script's line number before a problem.
+// Puts a file's line number before a problem.
 
 import { t } from '../../language/translate.ts';
 

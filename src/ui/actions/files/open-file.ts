@@ -20,7 +20,7 @@ import { openPuzzle } from '../puzzle-address.ts';
 import { leaveForSchedule } from '../open-schedule.ts';
 import { fileKindOf, type FileKind } from '../../../lab/files/file-kind.ts';
 import { explainedByKind, SCENE_KINDS } from '../../../lab/files/wrong-kind.ts';
-import { tellsStory } from '../../../lab/files/is-script.ts';
+import { hasSayLine } from '../../../lab/files/is-script.ts';
 
 type Opener = (text: string) => Done | Promise<Done>;
 
@@ -77,7 +77,7 @@ export async function openFile(live: Live, file: File): Promise<void> {
   const before = noticesNow();
   const open: Opener = async (text) => {
     const kind = fileKindOf(text);
-    if (kind === 'script' && tellsStory(text)) return openSceneText(text);
+    if (kind === 'script' && hasSayLine(text)) return openSceneText(text);
     const isRun =
       kind === 'recording' || (['script', 'unknown'].includes(kind) && !/\.ya?ml$/i.test(name));
     if (!isRun) return (OPENERS[kind] ?? openSceneText)(text);
