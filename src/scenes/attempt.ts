@@ -18,8 +18,10 @@ export interface ChallengeAttempt {
   readonly scripted: number;
   /** When each goal was met, in milliseconds, or null if it is unmet. An end-state goal counts only while it holds. */
   readonly goals: readonly (number | null)[];
-  /** The indexes of the `then` goals whose conditions hold, but became true too early to count. */
+  /** The indexes of the `then` goals that came too early to count. */
   readonly early: readonly number[];
+  /** Those of them that became true in their turn, but by a request that was sent before it. */
+  readonly overtaken: readonly number[];
   /** The names of the violated invariants. */
   readonly broken: readonly string[];
   readonly actions: number;
@@ -48,16 +50,23 @@ export function attemptFailureWords(scene: Scene, failure: AttemptFailure): stri
   }
 }
 
-/** Explains each goal that does not count because it became true too early, and says what to do about it. */
-export function earlyGoalWords(scene: Scene, { early }: ChallengeAttempt): string[] {
+/** Explains the goals that came too early. One that only follows such a goal is left out, because it is not the mistake. */
+export function earlyGoalWords(scene: Scene, { early, overtaken }: ChallengeAttempt): string[] {
   const { goals } = must(scene.challenge, 'a challenge');
   const textOf = (i: number): string => sceneText(scene, goals[i]?.text ?? '');
-  return early.map((i) =>
-    t(
-      '“{goal}” was true too early. It counts only if it becomes true after “{before}”. Start again, and keep that order.',
-      { goal: textOf(i), before: textOf(i - 1) },
-    ),
-  );
+  return early
+    .filter((i) => !early.includes(i - 1))
+    .map((i) =>
+      overtaken.includes(i)
+        ? t(
+            '“{goal}” does not count, because its request was sent before “{before}”. Start again, and keep that order.',
+            { goal: textOf(i), before: textOf(i - 1) },
+          )
+        : t(
+            '“{goal}” was true too early. It counts only if it becomes true after “{before}”. Start again, and keep that order.',
+            { goal: textOf(i), before: textOf(i - 1) },
+          ),
+    );
 }
 
 /** Lists what the student still has to achieve in an attempt that has neither failed nor been solved. */

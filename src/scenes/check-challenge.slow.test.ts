@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest';
 import { CART_IS_2, EAST_IS_DOWN, zoneChallenge } from '../testing/fixtures/zone-challenge.ts';
 import { checkScene } from './check-scene.ts';
-import { attemptWith } from './play-attempt.ts';
+import { earlyGoalWords } from './attempt.ts';
+import { attemptIn, attemptWith } from './play-attempt.ts';
 import { playScene } from './play-scene.ts';
 import type { ChallengeSource } from './scene-format.ts';
 import { variationsOf } from './solution-variations.ts';
@@ -29,6 +30,22 @@ test('with `then`, a write that is still under way at the kill came too early', 
   });
   const quick = ['kill zone=east &', 'put cart 2 &'];
   expect(await attemptWith(zoneChallenge(), quick)).toMatchObject({ solved: true });
+});
+
+test('a student who wrote too hastily is told so, also after the later goals', async () => {
+  const down = "!store('s3').up";
+  const scene = zoneChallenge({
+    goals: [
+      { text: 'S3 is down', when: down },
+      { text: 'cart is 2 meanwhile', when: `${CART_IS_2.when} && ${down}`, then: true },
+      { text: 'S3 is back', when: "store('s3').up", then: true },
+    ],
+  });
+  const played = await playScene(scene);
+  await attemptIn(played, scene, ['put cart 2 &', 'kill s3', 'wait 2s', 'restart s3']);
+  expect(earlyGoalWords(scene, played.referee!.attempt)).toEqual([
+    '“cart is 2 meanwhile” does not count, because its request was sent before “S3 is down”. Start again, and keep that order.',
+  ]);
 });
 
 test('without `then`, a note names the order that also wins', async () => {

@@ -9,6 +9,8 @@ export interface GoalState {
   readonly held: boolean | null;
   /** Whether it is a `then` goal whose condition holds, but became true too early to count. */
   readonly isEarly: boolean;
+  /** Set once a `then` goal came true by a request that was sent too early. It stays set until the goal is met. */
+  readonly isOvertaken?: true;
   /** The student's last action other than a request when the goal was met, counted from 1. */
   readonly afterAction?: number;
 }
@@ -43,7 +45,9 @@ export function nextGoalStates(
     const isOvertaken =
       moment.lastRequest > 0 && moment.lastRequest < afterAction && ABOUT_REQUESTS.test(goal.when);
     const isItsTurn = metAt !== null && !isOvertaken;
-    states.push(isSettled ? state : nextState(goal, state, { held: holds(i), isItsTurn, moment }));
+    const next = isSettled ? state : nextState(goal, state, { held: holds(i), isItsTurn, moment });
+    const wasOvertaken = state.isOvertaken || (isOvertaken && next.isEarly && !state.isEarly);
+    states.push(wasOvertaken && next.metAt === null ? { ...next, isOvertaken: true } : next);
   }
   return states;
 }

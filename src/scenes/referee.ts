@@ -34,6 +34,7 @@ import { allowanceRefusal, allowanceViolation, type Allowance } from '../lab/com
 
 const NEW_ATTEMPT = {
   early: [],
+  overtaken: [],
   broken: [],
   actions: 0,
   rule: null,
@@ -310,9 +311,13 @@ export class Referee {
       at: at / 1000,
     });
     const met = this.#goalStates.map(({ metAt }) => metAt);
-    const early = this.#goalStates.flatMap(({ isEarly }, i) => (isEarly ? i : []));
+    const early = this.#goalStates.flatMap(({ isEarly, isOvertaken }, i) =>
+      isEarly || isOvertaken ? i : [],
+    );
+    const overtaken = early.filter((i) => this.#goalStates[i]?.isOvertaken);
     if (!equalPlain(met, this.#attempt.goals)) this.#change({ goals: met });
-    if (!equalPlain(early, this.#attempt.early)) this.#change({ early });
+    if (!equalPlain([early, overtaken], [this.#attempt.early, this.#attempt.overtaken]))
+      this.#change({ early, overtaken });
     const needsQuiet = goals.some(({ end }) => end === true);
     if (met.includes(null) || (needsQuiet && !isQuiet(this.#world))) return;
     const reason = because.find(({ when }) => when === undefined || this.#holds(this.#parse(when)));

@@ -18,6 +18,7 @@ import { clock } from '../../../projections/state/format.ts';
 import { BigButton } from '../../components/big-button.tsx';
 import { Goals } from './challenge-goals.tsx';
 import { CloseTools } from '../bars/close-tools.tsx';
+import { useRoute } from '../../navigation/navigate.ts';
 import { sceneNamed } from '../../state/library/known-scenes.ts';
 import { storeLinkedScene } from '../../state/library/custom-scenes.ts';
 import { openScene } from '../../actions/lesson/scene-player.ts';
@@ -30,6 +31,10 @@ interface Props {
 
 export function HandInColumn({ scene, handIn }: Props) {
   const diagnosis = useDiagnosis(scene, handIn);
+  // The gradebook has the teacher's own challenge, even if it is only in an assignment.
+  const isFromGradebook = useRoute(
+    (route) => route.screen === 'run' && route.table === 'gradebook',
+  );
   const run = isRun(diagnosis) ? diagnosis : null;
   const rule = run && ruleOffWords(run);
   const actions = run?.attempt?.actions ?? 0;
@@ -52,7 +57,7 @@ export function HandInColumn({ scene, handIn }: Props) {
       </h2>
       <Goals goals={challenge.goals} met={run === null ? [] : goalsMet(run)} />
       {note !== '' && <p className="lesson-say">{note}</p>}
-      {!sceneNamed(scene.id).ok && (
+      {!isFromGradebook && !sceneNamed(scene.id).ok && (
         <p className="lesson-rule">
           {t(
             'The challenge came with this link. To grade the run against your own file, add both to the gradebook.',
