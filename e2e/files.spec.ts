@@ -49,10 +49,8 @@ test('a Windows-1252 script opens, a dropped folder and a zip get gradebook rows
   await openStopped(page, '?seed=7&host=one&storage=memory');
   const buffer = Buffer.from('# Old\rwait 3 s\rput caf\xE9 1\rwait 1s', 'latin1');
   await openRecordingFile(page, { name: 'old.txt', mimeType: 'text/plain', buffer });
-  await expect(page.getByText(/old\.txt: .* read as Windows-1252/)).toBeVisible();
-  // The encoding warning stays visible instead of being replaced by the “file opened” notice.
+  await page.getByRole('button', { name: 'Western European put café 1' }).click();
   await expect.poll(() => page.evaluate(() => window.lab.export())).toContain('caf');
-  await expect(page.getByText(/read as Windows-1252/)).toBeVisible();
   expect(await page.evaluate(() => window.lab.export())).toContain('"caf\u00C3\u00A9"');
 
   await openAudiencePage(page, 'teachers');

@@ -5,10 +5,10 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { decodeText } from '../src/lab/files/decode.ts';
+import { peekText } from '../src/lab/files/decode.ts';
 import { chooseWith, dropOn, openRecordingFile, savedTable } from './support/files.ts';
 import { openStopped } from './support/live-page.ts';
-import { expect, test } from './support/test.ts';
+import { expect, test, type Page } from './support/test.ts';
 import { openAudiencePage } from './support/road.ts';
 import { namesIn } from '../src/scripts/listing.mjs';
 
@@ -64,7 +64,7 @@ const LESSONS: Readonly<Record<string, readonly [code: number, says: RegExp]>> =
   'typo-in-expect.yaml': [1, /no field `down`[^]*no field `leeder`/],
   'typo-in-never.yaml': [1, /no field `down`/],
   'utf-16.yaml': [0, /wins is no/],
-  'windows-1252.yaml': [0, /read as Windows-1252/],
+  'windows-1252.yaml': [0, /happens?/],
 };
 
 /** A condition that must hold at the end, and a note that both the command line and the page must show. */
@@ -76,8 +76,22 @@ const SCRIPTS: Readonly<Record<string, readonly [holds: string, note?: RegExp]>>
   'lock-renewed.txt': ["txn('A').committed"],
   'recording-bom.json': ['now > 0'],
   'utf-16.txt': ["key('a').value == '1'"],
-  'windows-1252.txt': ["key('café').value == '1'", /read as Windows-1252/],
+  'windows-1252.txt': ["key('café').value == '1'"],
 };
+
+const isLegacy = (name: string): boolean => name.startsWith('windows-1252');
+
+/** Checks that a command refuses a legacy file, and returns the option that makes it read the file. */
+function encodingOption(command: string, name: string, path: string): string[] {
+  if (!isLegacy(name)) return [];
+  const all = expect.stringMatching(/Line \d+ is not valid UTF-8[^]*--encoding windows-1252/);
+  expect.soft(loom(command, path), name).toMatchObject({ status: 2, all });
+  return ['--encoding', 'windows-1252'];
+}
+
+async function chooseEncoding(page: Page, name: string): Promise<void> {
+  if (isLegacy(name)) await page.getByRole('button', { name: /^Western European [^(]/ }).click();
+}
 
 function loom(...args: string[]) {
   const program = ['src/scripts/run-entry.mjs', 'src/cli/loom.ts', ...args];
@@ -114,9 +128,10 @@ if (folder !== undefined) {
     for (const { name, path, right } of files) {
       const [status, says] = right;
       expect
-        .soft(loom('check', path), name)
+        .soft(loom('check', path, ...encodingOption('check', name, path)), name)
         .toMatchObject({ status, all: expect.stringMatching(says) });
       await chooseWith(page, page.getByRole('button', { name: 'Open a lesson from a file' }), path);
+      await chooseEncoding(page, name);
       if (status === 2) {
         // Strip the backticks, because notices render code in a code font instead.
         const shown = RegExp(says.source.replaceAll('`', ''), says.flags);
@@ -124,10 +139,7 @@ if (folder !== undefined) {
         continue;
       }
       await expect(page.locator('.learn-title')).toHaveText(/Two values|How many|Does one/);
-      if (name === 'windows-1252.yaml') {
-        await expect(page.getByText(says)).toBeVisible();
-        await expect(page.getByText('Läden').first()).toBeVisible();
-      }
+      if (isLegacy(name)) await expect(page.getByText('Läden').first()).toBeVisible();
       if (name === 'bind-order.yaml') {
         // A custom lesson's URL doubles as a shareable link.
         await expect(page).toHaveURL(/#s=1\./);
@@ -138,7 +150,7 @@ if (folder !== undefined) {
     }
     await page.getByRole('button', { name: 'Write a lesson' }).click();
     for (const { path, right } of files.filter((file) => file.right[0] === 1)) {
-      await page.getByRole('textbox', { name: 'Lesson' }).fill(decodeText(readFileSync(path)).text);
+      await page.getByRole('textbox', { name: 'Lesson' }).fill(peekText(readFileSync(path)));
       await expect(page.locator('.editor-text')).toContainText(right[1]);
       await expect(page.locator('.editor-said')).toContainText(/\d warning|a mistake|\d mistakes/);
     }
@@ -159,11 +171,12 @@ if (folder !== undefined) {
   test('external scripts reach the expected state', async ({ page }) => {
     for (const { name, path, right } of filesOf('scripts', SCRIPTS)) {
       const [holds, note = /hash/] = right;
-      const run = loom('run', path, '--expect', holds);
+      const run = loom('run', path, '--expect', holds, ...encodingOption('run', name, path));
       expect.soft(run, name).toMatchObject({ status: 0, all: expect.stringMatching(note) });
       if (name === 'recording-bom.json') expect(run.stdout).toContain('96d3245b6ac07229');
       await openStopped(page, QUERY);
       await openRecordingFile(page, path);
+      await chooseEncoding(page, name);
       // If the file causes a warning, it is shown instead of the usual “opened” notice.
       await expect(
         page.getByText(right[1] ?? 'The recording runs in its own cluster.').first(),

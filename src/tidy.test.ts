@@ -17,7 +17,7 @@ const LAYERS: Record<string, { below: string[]; packages: string[] }> = {
   projections: { below: ['language', 'sim', 'tikv', 'base'], packages: [] },
   lab: {
     below: ['projections', 'language', 'sim', 'tikv', 'base'],
-    packages: ['fflate', 'valibot', 'papaparse'],
+    packages: ['fflate', 'valibot', 'papaparse', '@exodus'],
   },
   schedules: { below: ['lab', 'projections', 'language', 'sim', 'tikv', 'base'], packages: [] },
   scenes: {
@@ -51,7 +51,7 @@ const LAYERS: Record<string, { below: string[]; packages: string[] }> = {
       'tikv',
       'base',
     ],
-    packages: ['yaml', 'valibot', 'fflate', 'papaparse', 'postal-mime', 'entities'],
+    packages: ['yaml', 'valibot', 'fflate', 'papaparse', 'postal-mime', 'htmlparser2'],
   },
   lessons: {
     below: [

@@ -406,14 +406,6 @@ test('a SCORM package lists its files, keeps a title as text, and has no solutio
   expect(JSON.stringify(readBody(body, 'lesson'))).not.toContain('"solution"');
 });
 
-test('`check` notes a guessed encoding once', async () => {
-  const noted = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  const text = 'format: loom-assignment/1\nid: a\ntitle: Läden\ntasks: [{ rule: 1 }]';
-  await checkAny([saveFile('old.yaml', Buffer.from(text, 'latin1'))]);
-  expect(noted.mock.calls).toEqual([[expect.stringContaining('Windows-1252')]]);
-});
-
 test.each([
   '1. Ann Lee\n2) Li, Bo',
   '• Ann Le\u00ADe\u200B\n- Li,\u00A0Bo',

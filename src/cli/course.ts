@@ -39,7 +39,7 @@ import { TerminalProgress } from './progress.ts';
 import { readLimited, type Decode, peekAt, rejectOtherKind } from './read-file.ts';
 import { parseRoster, prepareReturn, type ParsedRoster } from './roster.ts';
 import { checkFiles, labelOf, sceneNamed } from './scenes.ts';
-import { sourcesUnder } from './submission-files.ts';
+import { encodingOfHandIn, sourcesUnder } from './submission-files.ts';
 import { ensureWritable, writeOut } from './write-file.ts';
 
 function textOf(file: string, max?: number, decode?: Decode): string {
@@ -193,7 +193,7 @@ export async function gradeClass(
   const entries: GradeEntry[] = [];
   const showProgress = () => progress.show(() => `Checking hand-in ${entries.length + 1}`);
   const grader = new WorkGrader(assignment, LIBRARY, judgesOf(__BUILD_ID__, showProgress), earlier);
-  for await (const submission of collect(sourcesUnder(path))) {
+  for await (const submission of collect(sourcesUnder(path), encodingOfHandIn)) {
     showProgress();
     entries.push({ ...(await grader.check(submission)), work: null });
   }

@@ -1,5 +1,6 @@
 // Runs a command-line program: handles `--help` and exit codes, and prints errors without a stack trace.
 
+import { takeEncodingOption } from './encoding-option.ts';
 import { ExitError, usageError } from './exit-error.ts';
 import { forgetInputs } from './overwrite.ts';
 
@@ -16,7 +17,7 @@ export async function runProgram(
   forgetInputs();
   if (args.includes('--help') || args.includes('-h')) return say(usage);
   try {
-    process.exitCode = (await main(args)) ?? 0;
+    process.exitCode = (await main(takeEncodingOption(args))) ?? 0;
   } catch (error) {
     const exit = isParseArgsError(error) ? usageError(`${error.message}\n\n${usage}`) : error;
     if (!(exit instanceof ExitError)) throw exit;

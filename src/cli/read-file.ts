@@ -1,32 +1,31 @@
 // Reads a file or standard input, up to a size limit.
 
 import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
-import { guessNote, readFileText, type DecodedText } from '../lab/files/decode.ts';
+import { binaryKind } from '../lab/files/binary-kind.ts';
+import { peekText, readFileText } from '../lab/files/decode.ts';
 import { FILE_BYTES_MAX, SCENE_BYTES_MAX, sizeProblem } from '../lab/recording/limits.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import type { FileKind } from '../lab/files/file-kind.ts';
 import { explainedByKind, kindProblem } from '../lab/files/wrong-kind.ts';
+import { encodingAdvice, namedEncoding } from './encoding-option.ts';
 import { usageError } from './exit-error.ts';
 import { noteInput } from './overwrite.ts';
 
-export type Decode = (bytes: Uint8Array) => Read<DecodedText>;
+export type Decode = typeof readFileText;
 
-/** The files already read, so that each encoding warning is printed only once. */
-const seen = new Set<string>();
-
-/** Reads a file, or standard input for `-`, and warns if the encoding was guessed. Throws if the file cannot be opened. */
+/** Reads a file, or standard input for `-`. Throws if the file cannot be opened. */
 export function readLimited(
   file: string,
   max = FILE_BYTES_MAX,
   decode: Decode = readFileText,
 ): Read<{ readonly text: string }> {
-  const bytes = readBytes(file, max);
-  const read = bytes.ok ? decode(bytes.bytes) : bytes;
-  if (!read.ok) return read;
-  if (read.guess !== null && !seen.has(file))
-    process.stderr.write(`${file}: ${guessNote(read.guess)}\n`);
-  seen.add(file);
-  return { ok: true, text: read.text };
+  const input = readBytes(file, max);
+  if (!input.ok) return input;
+  const first = decode(input.bytes);
+  const encoding = first.needsEncoding === true ? namedEncoding() : null;
+  const read = encoding === null ? first : decode(input.bytes, encoding);
+  if (read.ok || read.needsEncoding !== true) return read;
+  return refuse(read.reason + encodingAdvice(input.bytes));
 }
 
 /** Reads a lesson, exercise or experiment file. Returns null if it cannot be opened. */
@@ -46,8 +45,8 @@ export function readAuthored(
 /** Returns a file's text for guessing its kind. It is empty for a pipe, which can be read only once. */
 export function peekAt(file: string): string {
   try {
-    const read = file !== '-' && statSync(file).isFile() ? readLimited(file) : null;
-    return read?.ok === true ? read.text : '';
+    const read = file !== '-' && statSync(file).isFile() ? readBytes(file) : null;
+    return read?.ok === true && binaryKind(read.bytes) === null ? peekText(read.bytes) : '';
   } catch {
     return '';
   }

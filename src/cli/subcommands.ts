@@ -199,6 +199,8 @@ loom COMMAND --help   the options of one command
 loom help [WORD]      the console commands that scripts use, or one of them
 loom --version
 
+If a file is not UTF-8, add --encoding NAME to the command, as in --encoding windows-1252.
+
 In a checkout, write \`npm run lab --\` for \`loom\`.`;
 }
 

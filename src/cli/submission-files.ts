@@ -2,8 +2,10 @@
 
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { safeLines } from '../base/printable.ts';
 import type { Source } from '../grading/files/collect.ts';
 import { isHidden, personOfPath } from '../grading/files/people.ts';
+import { encodingAdvice, namedEncoding } from './encoding-option.ts';
 import { usageError } from './exit-error.ts';
 import { isAsWritten } from './overwrite.ts';
 import { readBytes } from './read-file.ts';
@@ -24,6 +26,17 @@ export function sourcesUnder(root: string): Source[] {
   } catch (error) {
     throw usageError(`Cannot read ${root}: ${(error as Error).message}`);
   }
+}
+
+/** Returns the encoding of `--encoding`. Without that option, it prints how the file reads in each likely one. */
+export async function encodingOfHandIn(path: string, bytes: Uint8Array): Promise<string | null> {
+  const encoding = namedEncoding();
+  const advice = encoding === null ? encodingAdvice(bytes) : '';
+  if (advice !== '')
+    process.stderr.write(
+      `${safeLines(path)}: This file is not UTF-8, so only its links count. Save it as UTF-8.${advice}\n`,
+    );
+  return encoding;
 }
 
 function fail(): never {

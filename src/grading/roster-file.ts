@@ -1,12 +1,12 @@
 // Extracts a roster's text from an uploaded file, which may be a spreadsheet workbook.
 
-import { readFileText, type DecodedText } from '../lab/files/decode.ts';
-import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { readFileText, type TextRead } from '../lab/files/decode.ts';
+import { refuse } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
 import type { FileKind } from '../lab/files/file-kind.ts';
 import { kindProblem } from '../lab/files/wrong-kind.ts';
 import { newUnzipBudget, isZip, readZip } from './files/archive.ts';
-import { workbookSheets } from './files/markup.ts';
+import { workbookSheets } from './files/office.ts';
 import { headerOf } from './files/columns.ts';
 import { writeRaw } from './files/table.ts';
 import { noNamesWords } from './roster-words.ts';
@@ -16,8 +16,8 @@ import { readRoster, rosterTable } from './roster.ts';
 const ROSTER_KINDS: readonly FileKind[] = ['table', 'script', 'schedule', 'link', 'web-page'];
 
 /** Reads an uploaded roster. Rejects a file that has neither names nor a table in which the teacher could pick a name column. */
-export function readRosterFile(bytes: Uint8Array): Read<DecodedText> {
-  const read = readWorkbook(bytes) ?? readFileText(bytes);
+export function readRosterFile(bytes: Uint8Array, encoding?: string): TextRead {
+  const read = readWorkbook(bytes) ?? readFileText(bytes, encoding);
   const problem = read.ok
     ? (kindProblem(read.text, ROSTER_KINDS) ?? rosterProblem(read.text))
     : null;
@@ -25,7 +25,7 @@ export function readRosterFile(bytes: Uint8Array): Read<DecodedText> {
 }
 
 /** Returns the workbook's roster sheet as CSV, or null if the file is not a workbook. */
-function readWorkbook(bytes: Uint8Array): Read<DecodedText> | null {
+function readWorkbook(bytes: Uint8Array): TextRead | null {
   if (!isZip(bytes)) return null;
   const archive = readZip(bytes, newUnzipBudget());
   const sheets = archive.ok ? workbookSheets(archive.files) : [];
@@ -39,7 +39,7 @@ function readWorkbook(bytes: Uint8Array): Read<DecodedText> | null {
         count: filled.length,
       }),
     );
-  return { ok: true, text: writeRaw(rows.map(({ cells }) => cells)), guess: null };
+  return { ok: true, text: writeRaw(rows.map(({ cells }) => cells)) };
 }
 
 /** Explains why a file's text cannot be a roster, or returns null if it can. */

@@ -2,7 +2,7 @@
 
 import { inEnglish } from '../language/translate.ts';
 import { compareBytes } from '../base/bytes.ts';
-import { normalizeLines } from '../lab/files/decode.ts';
+import { normalizeLines } from '../lab/files/line-ends.ts';
 import {
   headerOf,
   peopleOf,

@@ -1,7 +1,7 @@
 // Lists the independent mistakes in a lesson draft that fails to parse, so that its author can correct them all at once.
 
 import { isMap } from 'yaml';
-import { normalizeLines } from '../lab/files/decode.ts';
+import { normalizeLines } from '../lab/files/line-ends.ts';
 import { isScriptText } from '../lab/files/is-script.ts';
 import { straightened } from '../lab/syntax/curly-quotes.ts';
 import { inLine } from '../lab/script-runs/in-line.ts';

@@ -4,7 +4,7 @@ import { isAlias, isNode, LineCounter, parseDocument, visit, type Document } fro
 import { refuse } from '../lab/recording/recording-format.ts';
 import type { Scene } from './scene-format.ts';
 import { isScriptText } from '../lab/files/is-script.ts';
-import { normalizeLines } from '../lab/files/decode.ts';
+import { normalizeLines } from '../lab/files/line-ends.ts';
 import { problemWords, type FieldProblem } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
 import { cutsIn } from './cut-text.ts';

@@ -2,7 +2,7 @@
 // errors with a line number and a suggested fix.
 
 import { isNode, LineCounter, parseDocument, type Document, type YAMLError } from 'yaml';
-import { normalizeLines } from '../lab/files/decode.ts';
+import { normalizeLines } from '../lab/files/line-ends.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { CURLY, straightened } from '../lab/syntax/curly-quotes.ts';
 import type { FieldPath } from '../lab/syntax/field-path.ts';

@@ -89,6 +89,7 @@ import './views/steps/step-parts.css';
 import './views/steps/steps.css';
 import './screens/first-visit/early/early.css';
 import './app/page-overlays.css';
+import './app/encoding-dialog.css';
 import './screens/exercises/rules.css';
 import './screens/exercises/rule-pictures.css';
 import './screens/exercises/rule-reproduction.css';

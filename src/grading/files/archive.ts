@@ -3,7 +3,7 @@
 import { unzipSync, type UnzipFileInfo } from 'fflate';
 import { t } from '../../language/translate.ts';
 import { ARCHIVE_FILES_MAX, FILE_BYTES_MAX } from '../../lab/recording/limits.ts';
-import { decodeAs } from '../../lab/files/decode.ts';
+import { peekText } from '../../lab/files/decode.ts';
 import { readFailure, type SubmissionRead } from './read-failure.ts';
 
 export interface ArchiveFile {
@@ -28,6 +28,12 @@ export const newUnzipBudget = (): UnzipBudget => ({
 export const isZip = ([p, k, kind]: Uint8Array): boolean =>
   p === 0x50 && k === 0x4b && (kind === 3 || kind === 5);
 
+/**
+ * Decodes a file name that lacks the zip UTF-8 flag. On macOS it is UTF-8 all the same. Windows uses the code page of its
+ * language, which the archive does not name, so those letters stay unreadable.
+ */
+const filenameDecoder = (bytes: Uint8Array): string => peekText(bytes);
+
 /** Unpacks an archive, and deducts its size and file count from `budget`. */
 export function readZip(
   zip: Uint8Array,
@@ -40,7 +46,7 @@ export function readZip(
     return false;
   };
   try {
-    unzipSync(zip, { filter });
+    unzipSync(zip, { filter, filenameDecoder });
   } catch {
     if (listed.length <= budget.files)
       return readFailure('damaged', () =>
@@ -76,7 +82,8 @@ function unpacked(zip: Uint8Array, files: readonly UnzipFileInfo[], from: number
   try {
     if (new Set(files.map(({ name }) => name)).size === files.length) {
       let at = -1;
-      const all = unzipSync(zip, { filter: () => ++at >= from && at < from + files.length });
+      const filter = (): boolean => ++at >= from && at < from + files.length;
+      const all = unzipSync(zip, { filter, filenameDecoder });
       return files.map(({ name }) => ({ path: pathOf(name), bytes: all[name] ?? null }));
     }
   } catch {
@@ -89,14 +96,4 @@ function unpacked(zip: Uint8Array, files: readonly UnzipFileInfo[], from: number
   ];
 }
 
-/** The DOS code page characters from 0x80 upward. Windows uses these code pages for file names in zip archives. */
-const DOS = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑ';
-
-/** Decodes a file name. Without the zip UTF-8 flag, it arrives as raw bytes in UTF-8 (from macOS) or a DOS code page. */
-function pathOf(name: string): string {
-  const isBytes = !/[\u0100-\uFFFF]/.test(name);
-  const bytes = Uint8Array.from(isBytes ? name : '', (char) => char.charCodeAt(0));
-  const text = isBytes ? decodeAs('utf-8', bytes) : name;
-  const dos = (char: string) => DOS[char.charCodeAt(0) - 0x80] ?? char;
-  return (text ?? name.replace(/[\u0080-\u00A5]/g, dos)).replaceAll('\\', '/').normalize('NFC');
-}
+const pathOf = (name: string): string => name.replaceAll('\\', '/').normalize('NFC');

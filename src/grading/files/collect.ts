@@ -4,18 +4,20 @@
 import { paragraph, t } from '../../language/translate.ts';
 import { NESTING_MAX, sizeProblem } from '../../lab/recording/limits.ts';
 import { newUnzipBudget, isZip, readZip, type UnzipBudget } from './archive.ts';
-import { binaryKind, binaryName, decodeText, normalizeLines } from '../../lab/files/decode.ts';
+import { binaryKind, binaryName } from '../../lab/files/binary-kind.ts';
+import {
+  hasManyZeros,
+  peekText,
+  readFileText,
+  REPLACEMENT,
+  textProblem,
+} from '../../lab/files/decode.ts';
+import { normalizeLines } from '../../lab/files/line-ends.ts';
 import { fileKindOf, hasFormatLine } from '../../lab/files/file-kind.ts';
 import { linkText, findLinks, type FoundLink } from './links.ts';
 import { isMail, messagesOf, readMail } from './mail.ts';
-import {
-  documentMarkup,
-  isMarkup,
-  rowsOfMarkup,
-  textBesideRows,
-  textOfMarkup,
-  workbookSheets,
-} from './markup.ts';
+import { filledRows, isMarkup, readHtml, type Markup } from './markup.ts';
+import { readDocument, workbookSheets } from './office.ts';
 import { headerOf, peopleOf, peopleTableOf } from './columns.ts';
 import { isHidden, personOfPath, type Person } from './people.ts';
 import type { Location, FilePart } from './location.ts';
@@ -47,25 +49,30 @@ export interface Submitter extends Person {
 interface Origin extends Location {
   /** The submitter, as determined independently of the payload. */
   readonly owner: Submitter | null;
-  /** The file's encoding, if it had to be guessed. */
-  readonly guess: string | null;
 }
 
 export interface Submission extends Origin {
   readonly payload: Payload;
 }
 
+/** Returns the encoding that the user names for a file that is not UTF-8, or null. */
+export type AskEncoding = (path: string, bytes: Uint8Array) => Promise<string | null>;
+
 interface ReadContext extends Origin {
+  readonly askEncoding: AskEncoding;
   readonly depth: number;
   /** How much may still be unpacked from this source. */
   readonly budget: UnzipBudget;
 }
 
 /** Yields submissions in source order, holding one file or archive in memory at a time. Bad input never throws. */
-export async function* collect(sources: Iterable<Source>): AsyncGenerator<Submission> {
+export async function* collect(
+  sources: Iterable<Source>,
+  askEncoding: AskEncoding = async () => null,
+): AsyncGenerator<Submission> {
   for (const source of sources) {
     const budget = newUnzipBudget();
-    const top = { path: '', place: [], owner: null, guess: null, depth: 0, budget };
+    const top = { path: '', place: [], owner: null, depth: 0, budget, askEncoding };
     const at = enterFile(top, source.path);
     try {
       if ('text' in source) yield* fromText(at, normalizeLines(source.text));
@@ -81,16 +88,14 @@ function enterFile(outer: ReadContext, name: string): ReadContext {
   const path = outer.path === '' ? name : `${outer.path}/${name}`;
   const person = personOfPath(path);
   const owner: Submitter | null = person === null ? outer.owner : { ...person, saidBy: 'platform' };
-  return { ...outer, path, owner, guess: null, depth: outer.depth + 1 };
+  return { ...outer, path, owner, depth: outer.depth + 1 };
 }
 
-const submission = ({ path, place, owner, guess }: Origin, payload: Payload): Submission => ({
-  path,
-  place,
-  owner,
-  guess,
-  payload,
-});
+function submission({ path, place, owner }: Origin, payload: Payload): Submission {
+  // A name with unreadable letters would match the wrong student or none, so the name in the work counts instead.
+  const isUnread = payload.kind !== 'none' && owner?.name.includes(REPLACEMENT) === true;
+  return { path, place, owner: isUnread ? { ...owner, name: '' } : owner, payload };
+}
 
 const rejected = (at: Origin, kind: ReadFailure['kind'], reason: () => string): Submission =>
   submission(at, { kind: 'none', problem: readFailure(kind, reason) });
@@ -126,9 +131,33 @@ async function* fromBytesByKind(at: ReadContext, bytes: Uint8Array): AsyncGenera
     return yield rejected(at, kind === 'picture' ? 'picture' : 'nothing', () =>
       askAgain(t('This is {what}, which Loom does not read.', { what: binaryName(kind) })),
     );
-  const { text, guess } = decodeText(bytes);
-  return yield* fromText({ ...at, guess }, text);
+  const read = readFileText(bytes);
+  return yield* read.ok ? fromText(at, read.text) : fromOtherEncoding(at, bytes);
 }
+
+/**
+ * Reads a file that is not UTF-8. Links are ASCII and count in any case, so the user is asked for the encoding only if
+ * more depends on it, such as the names in a table.
+ */
+async function* fromOtherEncoding(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submission> {
+  // Bytes of another encoding can form a valid UTF-8 character by chance, so trust nothing but ASCII.
+  const ascii = peekText(bytes).replace(/\P{ASCII}/gu, REPLACEMENT);
+  const found = await Array.fromAsync(fromText(at, ascii));
+  const intact = found.filter(({ payload }) => !isGarbled(payload));
+  const isTable = found.some(({ path, place }) => path === at.path && place.some(isRow));
+  if (intact.length === found.length && !isTable && !hasManyZeros(ascii)) return yield* found;
+  const encoding = (await at.askEncoding(at.path, bytes)) ?? 'utf-8';
+  const read = readFileText(bytes, encoding);
+  if (read.ok) return yield* fromText(at, read.text);
+  yield* intact.filter(({ payload }) => isTable || payload.kind !== 'none');
+  return yield rejected(at, 'damaged', () => textProblem(bytes, encoding));
+}
+
+const isRow = ({ unit }: FilePart): boolean => unit === 'row';
+
+const isGarbled = (payload: Payload): boolean =>
+  payload.kind !== 'none' &&
+  ('link' in payload ? payload.link : payload.text).includes(REPLACEMENT);
 
 async function* fromZip(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Submission> {
   if (at.depth > NESTING_MAX) return yield tooDeep(at);
@@ -140,7 +169,7 @@ async function* fromZip(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Subm
     yield* fromTable({ ...at, place }, rows);
   }
   if (sheets.length > 0) return undefined;
-  const markup = documentMarkup(read.files);
+  const markup = readDocument(read.files);
   if (markup !== null) return yield* fromMarkup(at, markup, 'document');
   const visible = read.files
     .filter(({ path }) => !path.split('/').some(isHidden))
@@ -180,7 +209,7 @@ async function* fromText(at: ReadContext, text: string): AsyncGenerator<Submissi
   const isPage = /^\s*</.test(text) && !/\.[ct]sv$/i.test(at.path);
   const rows = isPage ? null : tableIn(at, text);
   if (rows !== null) return yield* fromTable(at, rows);
-  if (isMarkup(text)) return yield* fromMarkup(at, text, 'text');
+  if (isMarkup(text)) return yield* fromMarkup(at, readHtml(text), 'text');
   return yield* fromLinks(at, findLinks(text), 'text', isList(at, text));
 }
 
@@ -191,18 +220,17 @@ async function* fromText(at: ReadContext, text: string): AsyncGenerator<Submissi
 const isList = ({ owner }: Origin, text: string): boolean =>
   owner === null && !/^(?:>|-+ ?Original|From: )/m.test(text);
 
-function* fromMarkup(at: ReadContext, markup: string, container: Container): Generator<Submission> {
-  const rows = rowsOfMarkup(markup);
+function* fromMarkup(at: ReadContext, markup: Markup, container: Container): Generator<Submission> {
+  const { text, tables, textBesideTables, hasQuote } = markup;
+  const rows = filledRows(tables.flat());
   if (hasColumns(rows)) {
-    const outside = findLinks(textBesideRows(markup)).filter(hasWorkFragment);
+    const outside = findLinks(textBesideTables).filter(hasWorkFragment);
     yield* fromTable(at, rows);
     return outside.length > 0 ? yield* fromLinks(at, outside, container, true) : undefined;
   }
-  const text = textOfMarkup(markup);
   // Handle a JSON file whose contents were pasted into a learning platform's text editor.
   if (isJson(text) && !hasLink(text)) return yield submission(at, { kind: 'file', text });
-  const keepsDuplicates = isList(at, text) && !/<blockquote/i.test(markup);
-  return yield* fromLinks(at, findLinks(text), container, keepsDuplicates);
+  return yield* fromLinks(at, findLinks(text), container, isList(at, text) && !hasQuote);
 }
 
 /** Parses text as a table if its file name, a header or tabs in every row suggest one. Commas alone could be prose. */
@@ -227,7 +255,7 @@ function* fromTable(at: ReadContext, rows: readonly SheetRow[]): Generator<Submi
     const owner: Submitter | null = isNamed ? { ...person, saidBy: 'table' } : null;
     const rowContext = { ...enterPart(at, 'row', number), owner: at.owner ?? owner };
     const files = cells.filter((cell) => isJson(cell) && !hasLink(cell));
-    const links = cells.flatMap((cell) => findLinks(isMarkup(cell) ? textOfMarkup(cell) : cell));
+    const links = cells.flatMap((cell) => findLinks(isMarkup(cell) ? readHtml(cell).text : cell));
     for (const text of files) yield submission(rowContext, { kind: 'file', text });
     if (files.length === 0 || links.length > 0) yield* fromLinks(rowContext, links, 'row', false);
   }

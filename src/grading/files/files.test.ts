@@ -4,7 +4,6 @@ import { strToU8, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { writeBody } from '../../lab/recording/link-body.ts';
 import { collect, type Source, type Submission } from './collect.ts';
-import { binaryKind, decodeText } from '../../lab/files/decode.ts';
 import { peopleOf, peopleTableOf } from './columns.ts';
 import { personOfPath } from './people.ts';
 import { readTable, writeTable } from './table.ts';
@@ -45,40 +44,47 @@ const people = async (...sources: Source[]) =>
 const wrapped = (text: string, width: number, end: string) =>
   text.replace(new RegExp(`(.{${width}})`, 'g'), `$1${end}`);
 
-describe('encodings', () => {
-  const TEXT = 'put café “1”\nget café\n';
-  const wide = (text: string) =>
-    Buffer.from(new Uint32Array(Array.from(text, (c) => c.charCodeAt(0))).buffer);
+describe('a file that is not UTF-8', () => {
+  const legacy = (path: string, text: string) => file(path, Buffer.from(text, 'latin1'));
+  const FORM = `Name,Link\n\xA3ucja B\xB9k,${ADDRESS}\nZo\xEB,Sorry\n`;
 
-  test.each(['', '\uFEFF'])(
-    'Unicode is read with or without its mark, and any line end',
-    (mark) => {
-      for (const end of ['\n', '\r\n', '\r']) {
-        const text = mark + TEXT.replaceAll('\n', end);
-        const sixteen = () => Buffer.from(text, 'utf16le');
-        for (const bytes of [
-          Buffer.from(text),
-          sixteen(),
-          sixteen().swap16(),
-          wide(text),
-          wide(text).swap32(),
-        ])
-          expect([decodeText(bytes), binaryKind(bytes)]).toEqual([
-            { text: TEXT, guess: null },
-            null,
-          ]);
-      }
-    },
-  );
+  test('gives its link without a question, unless a name or a file depends on its encoding', async () => {
+    const asked: string[] = [];
+    const sources = [
+      legacy('korean.txt', `\xB1\xE8\xB9\xCE\xC1\xD8 ${ADDRESS}`),
+      legacy('japanese.html', `<p>\x83\x5C<a href="${ADDRESS}">\x95\x5C</a></p>`),
+      legacy('form.csv', FORM),
+      legacy('run.json', '{"by": "\xA3ucja"}'),
+    ];
+    const ask = async (path: string) => (asked.push(path), 'windows-1250');
+    const found = await Array.fromAsync(collect(sources, ask));
+    expect(asked).toEqual(['form.csv', 'run.json']);
+    expect(found.map((each) => [each.owner?.name, contentOf(each)])).toEqual([
+      [undefined, LINK],
+      [undefined, LINK],
+      ['Łucja Bąk', LINK],
+      ['Zoë', expect.stringContaining('no link')],
+      [undefined, '{"by": "Łucja"}'],
+    ]);
+  });
 
-  test.each([
-    ['Windows-1252', 'caf\xE9 \x93Gr\xFC\xDFe\x94 \x80', 'café “Grüße” €'],
-    ['Mac OS Roman', 'caf\x8E', 'café'],
-    ['Windows-1251', 'put \xCF\xF0\xE8\xE2\xE5\xF2', 'put Привет'],
-    ['GB 18030', 'put \xC0\xEE\xC3\xF7', 'put 李明'],
-    ['Shift JIS', 'put \x82\xB3\x82\xAD\x82\xE7', 'put さくら'],
-  ])('%s is guessed', (guess, bytes, text) => {
-    expect(decodeText(Buffer.from(bytes, 'latin1'))).toEqual({ text, guess });
+  test('keeps its links and names the cause if the user names no encoding', async () => {
+    const unmarked = file('wide.txt', Buffer.from(ADDRESS, 'utf16le'));
+    expect(
+      await people(legacy('form.csv', FORM), legacy('run.json', '{"by": "Zo\xEB"}'), unmarked),
+    ).toEqual([
+      ['', true],
+      ['Zo\uFFFD', expect.stringContaining('no link')],
+      [undefined, expect.stringContaining('Line 2 is not valid UTF-8')],
+      [undefined, expect.stringContaining('Line 1 is not valid UTF-8')],
+      [undefined, expect.stringContaining('UTF-16 without a byte order mark')],
+    ]);
+  });
+
+  test('as a name in an archive names nobody, and its link counts', async () => {
+    const archive = Buffer.from(zip({ 'Zo~_1_assignsubmission_file/a.txt': ADDRESS }));
+    const inDos = archive.toString('latin1').replaceAll('Zo~_1', 'Zo\x89_1');
+    expect(await people(legacy('class.zip', inDos))).toEqual([['', true]]);
   });
 });
 
@@ -104,6 +110,8 @@ describe('finding a link', () => {
       'with invisible breaks': wrapped(ADDRESS, 20, '\u200B'),
       'in HTML': `<p><a href="${html}">${html.slice(0, 90)}…</a></p>`,
       'in HTML with breaks': `<div>${wrapped(ADDRESS, 50, '<wbr>')}<br>Mia</div>`,
+      'in angle brackets beside HTML': `Here:<br><${ADDRESS}>`,
+      'in HTML with a bracket in an attribute': `<a title="a > b" href=${ADDRESS}>my run</a>`,
       'in JSON of a platform': JSON.stringify({ text: ADDRESS }).replaceAll('&', '\\u0026'),
       'as quoted-printable': printable,
       'in a quoted-printable mail': mail('Content-Transfer-Encoding: quoted-printable', printable),

@@ -2,7 +2,7 @@
 // punctuation. The fixed-length checksum marks the end of a link and confirms that it was reassembled correctly.
 
 import { isCompleteBody } from '../../lab/recording/link-body.ts';
-import { normalizeLines } from '../../lab/files/decode.ts';
+import { normalizeLines } from '../../lab/files/line-ends.ts';
 
 export interface FoundLink {
   /** The query without the `?`, still percent-encoded. */

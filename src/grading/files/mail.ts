@@ -1,7 +1,7 @@
 // Extracts the sender, text and attachments from a saved email or mailbox, so that emailed submissions can be graded.
 
 import PostalMime from 'postal-mime';
-import { textOfMarkup } from './markup.ts';
+import { readHtml } from './markup.ts';
 import type { Person } from './people.ts';
 
 export interface Mail {
@@ -33,7 +33,7 @@ export async function readMail(message: string | Uint8Array): Promise<Mail> {
   const { from, text = '', html = '', attachments } = await PostalMime.parse(message, options);
   return {
     from: from === undefined ? null : { name: from.name, email: from.address ?? '', id: '' },
-    texts: [text, textOfMarkup(html)],
+    texts: [text, readHtml(html).text],
     attachments: attachments.map(({ filename, content }, i) => ({
       // Untranslated: it becomes part of the file's path.
       name: filename ?? `attachment ${i + 1}`,

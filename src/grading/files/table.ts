@@ -2,7 +2,7 @@
 
 import papa from 'papaparse';
 import { csvRow } from '../../lab/files/csv-row.ts';
-import { normalizeLines } from '../../lab/files/decode.ts';
+import { normalizeLines } from '../../lab/files/line-ends.ts';
 
 export interface SheetRow {
   /** The row number as a spreadsheet shows it, starting at 1. */

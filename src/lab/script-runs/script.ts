@@ -19,7 +19,7 @@ import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import type { Dialect } from '../../projections/state/dialect.ts';
 import { usesTransaction } from '../console/uses-transaction.ts';
 import { apiProblem, APIS, dialectOf, meaningsOfEdition } from '../dialects/meanings.ts';
-import { normalizeLines } from '../files/decode.ts';
+import { normalizeLines } from '../files/line-ends.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import {
   clusterProblem,

@@ -118,7 +118,7 @@ export const parameter = (page: DomPage, name: string): string | null =>
 
 export async function addFiles(
   page: DomPage,
-  files: Record<string, string>,
+  files: Record<string, BlobPart>,
   button: ElementRef = 'Choose files',
 ): Promise<void> {
   await page.click(button);

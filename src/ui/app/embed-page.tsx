@@ -4,6 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { must } from '../../base/assert.ts';
 import { startKeys } from '../navigation/keys.ts';
 import { onVisit, startNavigation } from '../navigation/navigate.ts';
+import { useEncodingQuestions } from '../platform/encoding-questions.ts';
 import { followLanguage } from '../platform/language.ts';
 import { loadStyles } from '../screens/embed/embed-files.ts';
 import { reloadOnUpdate, resumeEmbed } from '../screens/embed/embed-update.ts';
@@ -33,6 +34,7 @@ export async function startEmbed(): Promise<void> {
   followLanguage();
   followTheme();
   setExtras(extras);
+  useEncodingQuestions.setState({ canAsk: false });
   startNavigation(undefined);
   startKeys();
   reloadOnUpdate();

@@ -1,6 +1,6 @@
 // Tests the iframe code that embeds Loom in another page, and copying it to the clipboard.
 
-import { decodeHTMLStrict } from 'entities/decode';
+import { DomUtils, parseDocument } from 'htmlparser2';
 import { expect, test, vi } from 'vitest';
 import { embedCode } from '../../browser/page/embed-code.ts';
 import { examplesOf } from '../../testing/manual.ts';
@@ -10,7 +10,7 @@ import { copyEmbedCode } from './embed-code.ts';
 const HOST = 'https://example.org/loom/';
 
 const attribute = (code: string, name: string): string =>
-  decodeHTMLStrict(new RegExp(` ${name}="([^"]*)"`).exec(code)?.[1] ?? '');
+  DomUtils.getElementsByTagName('iframe', parseDocument(code))[0]?.attribs[name] ?? '';
 
 test.each([
   ['?scene=elect&step=3', '?embed&scene=elect&step=3'],

@@ -1,28 +1,54 @@
-// Turns a file's bytes into text for the page.
+// Turns a file's bytes into text for the page. If the file is not UTF-8, the user chooses its encoding.
 
 import { t } from '../../language/translate.ts';
-import { guessNote, readFileText } from '../../lab/files/decode.ts';
+import { peekText, readFileText, type TextRead } from '../../lab/files/decode.ts';
 import { sizeProblem } from '../../lab/recording/limits.ts';
-import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { refuse } from '../../lab/recording/recording-format.ts';
 import { chooseFile, bytesOfFile } from './choose-file.ts';
-import { showNotice } from './notices.ts';
+import { useEncodingQuestions, type EncodingQuestion } from './encoding-questions.ts';
 
-/** Decodes a file's text. If the encoding had to be guessed, a notice says so. */
-export function textOfFile(name: string, bytes: Uint8Array): Read<{ readonly text: string }> {
-  const read = readFileText(bytes);
-  if (read.ok && read.guess !== null)
-    showNotice({ topic: 'file', text: t('{name}: {note}', { name, note: guessNote(read.guess) }) });
-  return read;
+/** Shows the file in each likely encoding, and returns the one that the user chooses, or null. */
+export async function askEncoding(name: string, bytes: Uint8Array): Promise<string | null> {
+  const previews = (await import('../../lab/files/encodings.ts')).previewsOf(bytes);
+  if (previews.length === 0 || !useEncodingQuestions.getState().canAsk) return null;
+  const { promise, resolve } = Promise.withResolvers<string | null>();
+  const question: EncodingQuestion = { name, previews, answer: resolve };
+  useEncodingQuestions.setState(({ waiting }) => ({ waiting: [...waiting, question] }));
+  return promise.finally(() =>
+    useEncodingQuestions.setState(({ waiting }) => ({
+      waiting: waiting.filter((each) => each !== question),
+    })),
+  );
 }
 
-export async function readChosen(file: File): Promise<Read<{ readonly text: string }>> {
+export async function textOfFile(
+  name: string,
+  bytes: Uint8Array,
+  read = readFileText,
+): Promise<TextRead> {
+  const first = read(bytes);
+  const encoding = first.needsEncoding === true ? await askEncoding(name, bytes) : null;
+  return encoding === null ? first : read(bytes, encoding);
+}
+
+/** Some files are read by several steps, and the user must be asked about each only once. */
+const readFiles = new WeakMap<File, TextRead>();
+
+export async function readChosen(file: File): Promise<TextRead> {
+  const known = readFiles.get(file);
+  if (known !== undefined) return known;
   const problem = sizeProblem(file.size);
   if (problem !== null) return refuse(problem);
   const bytes = await bytesOfFile(file).catch(() => null);
-  return bytes === null
-    ? refuse(t('The browser cannot read this file. Choose it again.'))
-    : textOfFile(file.name, bytes);
+  if (bytes === null) return refuse(t('The browser cannot read this file. Choose it again.'));
+  const read = await textOfFile(file.name, bytes);
+  readFiles.set(file, read);
+  return read;
 }
+
+/** Returns enough of a file's text to tell its kind, without asking the user. It is empty if the file cannot be read. */
+export const peekAtFile = async (file: File): Promise<string> =>
+  sizeProblem(file.size) === null ? bytesOfFile(file).then(peekText, () => '') : '';
 
 /** Lets the user choose a file. Returns null if they cancel. If the file is unreadable, calls `onError` and returns null. */
 export async function askForFile(

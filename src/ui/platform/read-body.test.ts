@@ -27,7 +27,10 @@ test('a chunked response is read only up to the limit', async () => {
 });
 
 test('a response that just fits is whole, even if a chunk ends inside a character', async () => {
-  expect(await readBody(chunked('größe').response, 7)).toMatchObject({ ok: true, text: 'größe' });
+  expect(await readBody(chunked('größe').response, 7)).toMatchObject({
+    ok: true,
+    bytes: new TextEncoder().encode('größe'),
+  });
 });
 
 const HOSTED = 'https://loom.example/class/';

@@ -4,17 +4,17 @@ import { SCENE_BYTES_MAX, sizeProblem } from '../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { t } from '../../language/translate.ts';
 import { textOfFile } from './file-text.ts';
-import { beginWork } from '../../browser/protocol/pending-work.ts';
+import { asWork } from '../../browser/protocol/pending-work.ts';
 import type { FileKind } from '../../lab/files/file-kind.ts';
 import { parseUrl } from './public-address.ts';
 
-/** Reads a response as text, and rejects it if it exceeds `max` bytes. Throws if the connection breaks. */
+/** Reads a response's bytes, and rejects it if it exceeds `max` bytes. Throws if the connection breaks. */
 export async function readBody(
   response: Response,
   max: number,
-): Promise<Read<{ readonly text: string }>> {
+): Promise<Read<{ readonly bytes: Uint8Array }>> {
   const reader = response.body?.getReader();
-  if (reader === undefined) return { ok: true, text: '' };
+  if (reader === undefined) return { ok: true, bytes: new Uint8Array() };
   const declared = Number(response.headers.get('content-length')) || 0;
   const chunks: Uint8Array<ArrayBuffer>[] = [];
   // Count the bytes too, because Content-Length is missing for chunked responses and too low for compressed ones.
@@ -29,8 +29,7 @@ export async function readBody(
     chunks.push(value);
     total += value.length;
   }
-  const name = response.url.split('/').at(-1) ?? '';
-  return textOfFile(name, new Uint8Array(await new Blob(chunks).arrayBuffer()));
+  return { ok: true, bytes: new Uint8Array(await new Blob(chunks).arrayBuffer()) };
 }
 
 type ServedKind = Extract<FileKind, 'lesson' | 'exercise' | 'experiment' | 'puzzle'>;
@@ -68,28 +67,28 @@ export async function fetchBeside(
       ),
     );
   const shown = address.pathname.slice(0, 80);
-  const endWork = beginWork('download');
-  try {
-    const response = await fetch(address);
-    const missing = refuse(
-      t(
-        'There is no {what, select, lesson {lesson} exercise {exercise} puzzle {puzzle} other {experiment}} at {path} on this server.',
-        { what, path: shown },
-      ),
-    );
-    if (!response.ok) {
-      await response.body?.cancel();
-      return missing;
-    }
-    const read = await readBody(response, SCENE_BYTES_MAX);
-    if (!read.ok) return refuse(t('{name}: {reason}', { name: shown, reason: read.reason }));
-    // Treat HTML as a missing file, because some servers return the app's page instead of a 404.
-    return /^\s*</.test(read.text) ? missing : { ...read, shown };
-  } catch {
+  const missing = refuse(
+    t(
+      'There is no {what, select, lesson {lesson} exercise {exercise} puzzle {puzzle} other {experiment}} at {path} on this server.',
+      { what, path: shown },
+    ),
+  );
+  const body = await asWork('download', download(address)).catch(() => 'failed' as const);
+  if (body === null) return missing;
+  if (body === 'failed')
     return refuse(
       t('{path} cannot be loaded. Check the network, then load the page again.', { path: shown }),
     );
-  } finally {
-    endWork();
-  }
+  const read = body.ok ? await textOfFile(shown, body.bytes) : body;
+  if (!read.ok) return refuse(t('{name}: {reason}', { name: shown, reason: read.reason }));
+  // Treat HTML as a missing file, because some servers return the app's page instead of a 404.
+  return /^\s*</.test(read.text) ? missing : { ...read, shown };
+}
+
+/** Returns null if the server has no such file. */
+async function download(address: URL): Promise<Read<{ readonly bytes: Uint8Array }> | null> {
+  const response = await fetch(address);
+  if (response.ok) return readBody(response, SCENE_BYTES_MAX);
+  await response.body?.cancel();
+  return null;
 }

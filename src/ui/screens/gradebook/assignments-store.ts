@@ -1,7 +1,8 @@
 // Stores the assignments that a teacher has created in this browser, with their solutions. All tabs share them.
 
 import { create } from 'zustand';
-import { readFileText } from '../../../lab/files/decode.ts';
+import { binaryKind } from '../../../lab/files/binary-kind.ts';
+import { peekText, readFileText } from '../../../lab/files/decode.ts';
 import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
@@ -37,7 +38,7 @@ import { download } from '../../actions/report-and-save.ts';
 import { bytesOfFile } from '../../platform/choose-file.ts';
 import { fileKindOf, type FileKind } from '../../../lab/files/file-kind.ts';
 import { explainedByKind, SCENE_KINDS } from '../../../lab/files/wrong-kind.ts';
-import { readChosen } from '../../platform/file-text.ts';
+import { peekAtFile, readChosen } from '../../platform/file-text.ts';
 
 const stored = storedCollection<Assignment>('assignment', (text, name) => {
   const read = readAssignment(parseJson(text), LIBRARY);
@@ -125,16 +126,15 @@ const TASK_FILE_KINDS: readonly FileKind[] = [
 
 /** Reads a file as text. The type is checked before the size, so that a zip or PDF is rejected for the right reason. */
 export async function readAssignmentFile(file: File): Promise<Read<{ readonly text: string }>> {
-  const start = readFileText(await bytesOfFile(file.slice(0, 4096)));
-  if (!start.ok) return start;
+  const start = await bytesOfFile(file.slice(0, 4096));
+  if (binaryKind(start) !== null) return readFileText(start);
   const problem = sizeProblem(
     file.size,
-    fileKindOf(start.text) === 'class-file' ? undefined : SCENE_BYTES_MAX,
+    fileKindOf(peekText(start)) === 'class-file' ? undefined : SCENE_BYTES_MAX,
   );
-  if (problem === null) return readFileText(await bytesOfFile(file));
+  if (problem === null) return readChosen(file);
   // A recording is often over the limit, and its size is not what is wrong with it.
-  const whole = await readChosen(file);
-  return explainedByKind(whole.ok ? whole.text : '', TASK_FILE_KINDS, refuse(problem));
+  return explainedByKind(await peekAtFile(file), TASK_FILE_KINDS, refuse(problem));
 }
 
 const isTaskText = (text: string): boolean => ['experiment', 'puzzle'].includes(fileKindOf(text));

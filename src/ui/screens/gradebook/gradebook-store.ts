@@ -13,6 +13,7 @@ import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import { otherRevisions } from '../../../lessons/plan-copies.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
+import { askEncoding } from '../../platform/file-text.ts';
 import { offerUndo, showNotice } from '../../platform/notices.ts';
 import { builtInChallenges } from '../../state/library/known-scenes.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
@@ -165,7 +166,7 @@ export async function addSources(
   try {
     const added: Submission[] = [];
     const handedIn = await withoutAssignment(await sources);
-    for await (const submission of collect(handedIn)) added.push(submission);
+    for await (const submission of collect(handedIn, askEncoding)) added.push(submission);
     addSubmissions(added);
   } finally {
     useGradebook.setState(({ reading }) => ({ reading: reading - 1 }));

@@ -1,6 +1,7 @@
 // Tests the gradebook in the page: grading hand-ins, matching them to the roster, and exporting the scores.
 // @ci
 import { expect, test } from 'vitest';
+import { LEGACY_ROSTERS } from '../../../testing/fixtures/legacy-rosters.ts';
 import { writeAssignmentText } from '../../../grading/assignment-text.ts';
 import { writeHandIn } from '../../../grading/hand-in.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
@@ -167,6 +168,23 @@ test('a roster takes the parts of a name in the order in which their columns are
   expect(reloaded.texts('.roster-names li')).toEqual(['Ann']);
   await reloaded.fill(/^One name on each line/, ROSTER);
   expect(reloaded.texts('.roster-names li')).toEqual(ROSTER.split('\n'));
+});
+
+test('a roster that is not UTF-8 is refused, until the teacher picks the preview with the right names', async () => {
+  const page = await openPage(ADDRESS);
+  await addFiles(page, { 'week.yaml': writeAssignmentText(WEEK) });
+  await page.click('Add the roster');
+  await addFiles(page, { 'class.csv': LEGACY_ROSTERS[1]!.bytes }, 'Open a table');
+  await page.click('None of these');
+  expect(page.text(page.css('.book-dialog'))).toContain('Line 2 is not valid UTF-8');
+  expect(page.texts('.roster-names li')).toEqual([]);
+
+  const labels = ['Western European', 'Central European', 'Korean', 'Simplified Chinese'];
+  for (const [i, { names, bytes }] of LEGACY_ROSTERS.entries()) {
+    await addFiles(page, { 'class.csv': bytes }, 'Open a table');
+    await page.click(`${labels[i]} ${names.join(', ')}`);
+    expect(page.texts('.roster-names li')).toEqual(names);
+  }
 });
 
 test('a platform’s table gets scaled grades in the chosen column, and keeps other grades unless told', async () => {

@@ -18,7 +18,6 @@ import {
   type RosterLayout,
   type RosterTable,
 } from '../../../grading/roster.ts';
-import { guessNote } from '../../../lab/files/decode.ts';
 import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
@@ -28,6 +27,7 @@ import { useGradebook } from './gradebook-store.ts';
 import { decide, setRoster } from './stored-class.ts';
 import { showDialog } from './open-cell.ts';
 import { bytesOfFile } from '../../platform/choose-file.ts';
+import { textOfFile } from '../../platform/file-text.ts';
 
 /** The stored roster, if it is a table. */
 export function useRosterTable(): RosterTable | null {
@@ -63,10 +63,10 @@ export function RosterForm() {
   const read = async ([file]: File[]) => {
     const tooLarge = sizeProblem(file?.size ?? 0, 4 * SCENE_BYTES_MAX);
     if (file === undefined || tooLarge !== null) return setProblem(tooLarge);
-    const decoded = readRosterFile(await bytesOfFile(file));
+    const decoded = await textOfFile(file.name, await bytesOfFile(file), readRosterFile);
     if (!decoded.ok) return setProblem(decoded.reason);
     change(decoded.text);
-    return setProblem(decoded.guess === null ? null : guessNote(decoded.guess));
+    return setProblem(null);
   };
   const save = () => {
     setRoster(text, table?.isGuess === true ? { ...chosen, nameColumns: table.names } : chosen);

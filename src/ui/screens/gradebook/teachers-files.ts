@@ -7,10 +7,11 @@ import { t } from '../../../language/translate.ts';
 import { readSceneText } from '../../../scenes/scene-yaml.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { replaceRoute, routeNow } from '../../navigation/navigate.ts';
+import { peekAtFile } from '../../platform/file-text.ts';
 import { closeNotice, showNotice } from '../../platform/notices.ts';
 import { isIdTaken, storeScene } from '../../state/library/custom-scenes.ts';
 import { fileKindOf } from '../../../lab/files/file-kind.ts';
-import { openAssignmentFiles, readAssignmentFile, useAssignments } from './assignments-store.ts';
+import { openAssignmentFiles, useAssignments } from './assignments-store.ts';
 import type { DroppedSource } from './dropped-files.ts';
 
 /**
@@ -25,8 +26,7 @@ export async function withoutAssignment(
     file?.name === path && personOfPath(path) === null ? [file] : [],
   );
   for (const file of topLevelFiles) {
-    const read = await readAssignmentFile(file).catch(() => null);
-    const text = read?.ok ? read.text : '';
+    const text = await peekAtFile(file);
     // Skip a class file (Loom bundled with the assignment) among other files: a student probably submitted it by mistake.
     if (fileKindOf(text) === 'class-file' ? sources.length > 1 : fileKindOf(text) !== 'assignment')
       continue;
