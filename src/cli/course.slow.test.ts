@@ -50,7 +50,7 @@ import {
   type GeneratedStudent,
 } from '../testing/fixtures/class.ts';
 import { entriesOf, markerOf } from '../testing/fixtures/graded.ts';
-import { checkAny, gradeAnything, gradeClass } from './course.ts';
+import { gradeAnything, gradeClass } from './course.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'loom-course-'));
 const saveFile = (name: string, content: string | Uint8Array): string => {

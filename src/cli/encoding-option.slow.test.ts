@@ -69,11 +69,11 @@ test('a script and an assignment take the option too, in either form', async () 
   const assignment = saved('old.yaml', Buffer.from(text, 'latin1'));
   expect((await loom('run', '--encoding', 'CP1252', script)).output).toContain('café = 1');
   expect((await loom('check', assignment, '--encoding=latin1')).output).toContain('Läden');
-  for (const args of [
+  for (const [verb, file] of [
     ['run', script],
     ['check', assignment],
   ] as const)
-    expect(await loom(...args)).toEqual({
+    expect(await loom(verb, file)).toEqual({
       code: 2,
       output: expect.stringContaining('is not valid UTF-8'),
     });

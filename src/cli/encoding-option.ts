@@ -4,6 +4,8 @@ import { normalizeEncoding } from '@exodus/bytes/encoding-browser.js';
 import { previewsOf } from '../lab/files/encodings.ts';
 import { usageError } from './exit-error.ts';
 
+export const ENCODING_OPTION = '--encoding';
+
 let named: string | null = null;
 
 export const namedEncoding = (): string | null => named;
@@ -11,8 +13,10 @@ export const namedEncoding = (): string | null => named;
 /** Remembers the option, and returns the other arguments. */
 export function takeEncodingOption(args: readonly string[]): string[] {
   named = null;
-  const words = args.flatMap((arg) => (arg.startsWith('--encoding=') ? arg.split('=') : arg));
-  const at = words.indexOf('--encoding');
+  const words = args.flatMap((arg) =>
+    arg.startsWith(`${ENCODING_OPTION}=`) ? arg.split('=') : arg,
+  );
+  const at = words.indexOf(ENCODING_OPTION);
   if (at < 0) return words;
   named = normalizeEncoding(words[at + 1] ?? '');
   // The standard maps the encodings that it does not support to `replacement`.

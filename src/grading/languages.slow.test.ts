@@ -133,8 +133,9 @@ test('each kind of hand-in is told apart', () => {
     'Mo Orr: assignment',
     'Ned Poe: other-assignment',
     'Oz Rao: other-challenge',
-    'Zoë Sun: nothing',
+    'Zo\uFFFD Sun: nothing',
     'form, row 3: nothing',
+    'form: damaged',
   ]);
 });
 

@@ -5,7 +5,8 @@ import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 
 export const TESTDATA = 'src/testing/testdata';
-export const NAMES_FILE = `${TESTDATA}/public-names.txt`;
+/** @param {string} kind `stored`, `program`, or `*` for a pattern that matches both @returns {string} */
+export const namesFile = (kind) => `${TESTDATA}/${kind}-names.txt`;
 
 const VERSION = /^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)$/;
 
@@ -30,15 +31,15 @@ export function folderProblem(version, checkout = '.') {
   if (tag.stdout !== '' || commit.stdout !== '' || JSON.parse(manifest.stdout).version === version)
     return `${version} is already released: it is committed or tagged, so its samples never change. Choose a higher version. If ${folder} was changed or deleted, restore it from Git.`;
   return existsSync(join(checkout, folder))
-    ? `${version} is prepared but not committed. To prepare it again, delete ${folder}, run “git checkout HEAD -- ${NAMES_FILE}”, and repeat this command.`
+    ? `${version} is prepared but not committed. To prepare it again, delete ${folder}, run “git checkout HEAD -- '${namesFile('*')}'”, and repeat this command.`
     : null;
 }
 
 /**
- * Stores a release's samples and public names. The folder gets its final name last, so that a failed or interrupted run
+ * Stores a release's samples and promised names. The folder gets its final name last, so that a failed or interrupted run
  * cannot block the next one.
  * @param {string} version
- * @param {{ files: Readonly<Record<string, string>>, names: readonly string[] }} release
+ * @param {{ files: Readonly<Record<string, string>>, names: Readonly<Record<string, readonly string[]>> }} release
  * @param {string} checkout
  * @returns {void}
  */
@@ -51,9 +52,11 @@ export function storeRelease(version, { files, names }, checkout = '.') {
   try {
     mkdirSync(unfinished);
     for (const [name, text] of Object.entries(files)) writeFileSync(join(unfinished, name), text);
-    const list = join(unfinished, '.names');
-    writeFileSync(list, `${names.join('\n')}\n`);
-    renameSync(list, join(checkout, NAMES_FILE));
+    for (const [kind, lines] of Object.entries(names)) {
+      const list = join(unfinished, '.names');
+      writeFileSync(list, `${lines.join('\n')}\n`);
+      renameSync(list, join(checkout, namesFile(kind)));
+    }
     renameSync(unfinished, join(checkout, TESTDATA, version));
   } finally {
     discard();

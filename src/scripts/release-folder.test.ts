@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { filesUnder, namesIn } from './listing.mjs';
-import { NAMES_FILE, storeRelease, TESTDATA } from './release-folder.mjs';
+import { namesFile, storeRelease, TESTDATA } from './release-folder.mjs';
 
 let checkout = '';
 
@@ -15,7 +15,7 @@ const remove = (path: string): void => rmSync(path, { recursive: true });
 const git = (...args: string[]): Buffer =>
   execFileSync('git', args, { cwd: checkout, stdio: 'pipe' });
 const store = (version: string, text = 'new'): void =>
-  storeRelease(version, { files: { 'a.txt': text }, names: [text] }, checkout);
+  storeRelease(version, { files: { 'a.txt': text }, names: { stored: [text] } }, checkout);
 const contents = (): string[] =>
   filesUnder(at()).map((path) => `${path} ${readFileSync(at(path), 'utf8').trim()}`);
 
@@ -40,7 +40,7 @@ beforeEach(() => {
   git('init');
   mkdirSync(at('1.0.0'), { recursive: true });
   writeFileSync(at('1.0.0', 'a.txt'), 'old');
-  writeFileSync(join(checkout, NAMES_FILE), 'old\n');
+  writeFileSync(join(checkout, namesFile('stored')), 'old\n');
   commit();
 });
 
@@ -69,25 +69,28 @@ test('a tag or the committed version is enough, because a shallow clone lacks th
 
 test('an uncommitted version can be prepared again by following the error’s instructions', () => {
   store('1.1.0', 'first');
-  expectRefusal('1.1.0', `delete ${TESTDATA}/1.1.0, run “git checkout HEAD -- ${NAMES_FILE}”`);
+  expectRefusal(
+    '1.1.0',
+    `delete ${TESTDATA}/1.1.0, run “git checkout HEAD -- '${namesFile('*')}'”`,
+  );
   remove(at('1.1.0'));
-  git('checkout', 'HEAD', '--', NAMES_FILE);
+  git('checkout', 'HEAD', '--', namesFile('*'));
   store('1.1.0');
-  expect(contents()).toEqual(['1.0.0/a.txt old', '1.1.0/a.txt new', 'public-names.txt new']);
+  expect(contents()).toEqual(['1.0.0/a.txt old', '1.1.0/a.txt new', 'stored-names.txt new']);
 });
 
 test('a failed run leaves nothing behind', () => {
   const files = { 'a.txt': 'new', 'missing/b.txt': 'new' };
-  expect(() => storeRelease('1.1.0', { files, names: [] }, checkout)).toThrow('ENOENT');
-  expect(namesIn(at())).toEqual(['1.0.0', 'public-names.txt']);
-  expect(contents()).toEqual(['1.0.0/a.txt old', 'public-names.txt old']);
+  expect(() => storeRelease('1.1.0', { files, names: {} }, checkout)).toThrow('ENOENT');
+  expect(namesIn(at())).toEqual(['1.0.0', 'stored-names.txt']);
+  expect(contents()).toEqual(['1.0.0/a.txt old', 'stored-names.txt old']);
 });
 
 test('the next run discards what an interrupted run left', () => {
   mkdirSync(at('.unfinished'));
   writeFileSync(at('.unfinished', 'b.txt'), 'half');
   store('1.1.0');
-  expect(contents()).toEqual(['1.0.0/a.txt old', '1.1.0/a.txt new', 'public-names.txt new']);
+  expect(contents()).toEqual(['1.0.0/a.txt old', '1.1.0/a.txt new', 'stored-names.txt new']);
 });
 
 test('nothing is stored without a repository', () => {

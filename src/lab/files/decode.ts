@@ -48,7 +48,7 @@ export function textProblem(bytes: Uint8Array, encoding: string): string {
   const text = peekText(bytes, encoding);
   if (hasManyZeros(text))
     return t(
-      'This file has zero bytes, so it is UTF-32, UTF-16 without a byte order mark, or not text. Save it as UTF-8.',
+      'This file has NUL characters, so it is UTF-32, UTF-16 without a byte order mark, or not text. Save it as UTF-8.',
     );
   return t(
     'Line {line} is not valid {encoding}, so the file has another encoding or is damaged. Save it as UTF-8.',

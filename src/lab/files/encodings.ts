@@ -1,7 +1,7 @@
 // Previews a file in the common legacy encodings, so that the user can see which one is right and name it.
 
 import { t } from '../../language/translate.ts';
-import { hasManyZeros, peekText, REPLACEMENT } from './decode.ts';
+import { hasManyZeros, peekText } from './decode.ts';
 
 /** The encodings in which Windows and Excel save text, by their labels in the WHATWG Encoding Standard. */
 const ENCODINGS: Readonly<Record<string, () => string>> = {
@@ -30,6 +30,9 @@ export interface EncodingPreview {
   readonly sample: string;
 }
 
+/** Some encodings turn the bytes that they do not use into control characters. */
+const INVALID = /[\uFFFD\x80-\x9F]/;
+
 const PREVIEW_BYTES = 8192;
 const SAMPLES_MAX = 5;
 /** How many characters a sample shows on each side of a non-ASCII one. */
@@ -45,7 +48,7 @@ export function previewsOf(bytes: Uint8Array): EncodingPreview[] {
   return Object.entries(ENCODINGS).flatMap(([encoding, label]) => {
     const text = peekText(excerpt, encoding);
     // Ignore the last character, which the end of the excerpt may have cut in two.
-    if (text.slice(0, -1).includes(REPLACEMENT)) return [];
+    if (INVALID.test(text.slice(0, -1))) return [];
     return { encoding, label: label(), sample: samplesOf(text).join(', ') };
   });
 }

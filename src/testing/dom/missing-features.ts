@@ -1,5 +1,6 @@
 // Polyfills the DOM features that the page needs and that happy-dom lacks or gets wrong.
 
+import { TextDecoder } from '@exodus/bytes/encoding.js';
 import { Animation, DOMRect, Element, HTMLElement, HTMLTableSectionElement } from 'happy-dom';
 import SVGGeometryElement from 'happy-dom/lib/nodes/svg-geometry-element/SVGGeometryElement.js';
 
@@ -32,6 +33,8 @@ Animation.prototype.cancel = function (this: Animation): void {
 };
 
 export function addMissingFeatures(window: Window & typeof globalThis): void {
+  // Node's own decoder lacks some of the Korean letters that browsers read.
+  Object.assign(window, { TextDecoder });
   Object.assign(window.document, {
     fonts: Object.assign(new window.EventTarget(), { status: 'loaded', ready: Promise.resolve() }),
     fullscreenElement: null,

@@ -1,8 +1,9 @@
-// Lists every public name that programs, scripts, lessons and links may rely on. Flags are taken from the parsers,
-// because the help text could still mention a removed flag.
+// Lists every name that programs, scripts, lessons and links can use today. `promised-names.ts` says which of them they
+// may rely on. Flags are taken from the parsers, because the help text could still mention a removed flag.
 
 import { syncBuiltinESMExports } from 'node:module';
 import util, { type ParseArgsConfig } from 'node:util';
+import { ENCODING_OPTION } from '../../cli/encoding-option.ts';
 import { SUBCOMMANDS, type Subcommand } from '../../cli/subcommands.ts';
 import { expressionWords } from '../../lab/conditions/expression-words.ts';
 import { VERBS, type NamedVerb } from '../../lab/console/all.ts';
@@ -28,6 +29,7 @@ export async function publicNames(): Promise<string[]> {
     ...expressionWords(lab.world).map(({ text }) => `condition ${text.replace(/\(.*/, '')}`),
     ...Object.keys(SETTINGS).map((name) => `setting ${name}`),
     ...[...parametersRead(), ...handInParameters()].map((name) => `url ${name}`),
+    `loom ${ENCODING_OPTION}`,
     ...editions(),
     ...contentNames(),
   ];

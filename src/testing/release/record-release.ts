@@ -1,15 +1,11 @@
-// Stores a release's compatibility baseline: its samples and its public names. `npm run release` runs this program.
+// Stores a release's compatibility baseline: its samples and the names that it promises. `npm run release` runs this program.
 
 import 'fake-indexeddb/auto';
 import { say } from '../../cli/program.ts';
-import {
-  folderProblem,
-  NAMES_FILE,
-  storeRelease,
-  TESTDATA,
-} from '../../scripts/release-folder.mjs';
+import { folderProblem, storeRelease, TESTDATA } from '../../scripts/release-folder.mjs';
 import { pageGlobals } from '../harness/fakes/page-globals.ts';
 import { openSamples } from './open-samples.ts';
+import { brokenPromises, promisedAmong, retiredNames, usersManual } from './promised-names.ts';
 import { publicNames } from './public-names.ts';
 import { listedNames } from './testdata.ts';
 import { writeSamples } from './write-samples.ts';
@@ -22,10 +18,10 @@ if (problem !== null) {
 }
 
 const listed = listedNames();
-const names = await publicNames();
-const gone = listed.filter((name) => !names.includes(name));
-if (gone.length > 0) {
-  process.stderr.write(`Restore these names, which ${NAMES_FILE} lists:\n${gone.join('\n')}\n`);
+const found = await publicNames();
+const broken = brokenPromises(listed, found, retiredNames());
+if (broken.length > 0) {
+  process.stderr.write(`${broken.join('\n')}\n`);
   process.exit(1);
 }
 
@@ -34,7 +30,13 @@ Object.defineProperties(globalThis, Object.getOwnPropertyDescriptors(pageGlobals
 const samples = await writeSamples();
 const expected = await openSamples(samples);
 
+const { stored, program } = promisedAmong(found, usersManual());
+// A name stays promised after the manual stops showing it, until a release note retires it.
+const names = {
+  stored,
+  program: found.filter((name) => program.includes(name) || listed.program.includes(name)),
+};
 const files = { ...samples, 'expected.json': `${JSON.stringify(expected, null, 1)}\n` };
 storeRelease(version, { files, names });
 say(`Stored ${Object.keys(samples).length} samples in ${TESTDATA}/${version}.`);
-say(`Added ${names.length - listed.length} names to ${NAMES_FILE}.`);
+say(`Listed ${stored.length} stored names, and ${names.program.length} for programs.`);

@@ -2,7 +2,8 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { filesUnder } from '../../scripts/listing.mjs';
-import { NAMES_FILE, TESTDATA } from '../../scripts/release-folder.mjs';
+import { namesFile, TESTDATA } from '../../scripts/release-folder.mjs';
+import type { PromisedNames } from './promised-names.ts';
 
 /** The releases that have stored samples. Hidden folders are skipped, because an interrupted release may leave one behind. */
 export const RELEASES = readdirSync(TESTDATA, { withFileTypes: true })
@@ -12,7 +13,14 @@ export const RELEASES = readdirSync(TESTDATA, { withFileTypes: true })
 /** Maps the name of each file to its text. */
 export type Samples = Readonly<Record<string, string>>;
 
-export const listedNames = (): string[] => readFileSync(NAMES_FILE, 'utf8').match(/.+/g) ?? [];
+const namesOf = (kind: keyof PromisedNames): string[] =>
+  readFileSync(namesFile(kind), 'utf8').match(/.+/g) ?? [];
+
+/** The names that the releases so far have promised. */
+export const listedNames = (): PromisedNames => ({
+  stored: namesOf('stored'),
+  program: namesOf('program'),
+});
 
 /** Returns a release's samples and expected results. `.loom` scripts are skipped, because they only generated the recordings. */
 export function storedBy(release: string): { samples: Samples; expected: Record<string, object> } {
