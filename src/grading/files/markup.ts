@@ -99,7 +99,8 @@ export function readMarkup(
     if (BREAKS.test(name)) add('\n');
     if (ROWS.has(name)) row = null;
   };
-  new Parser({ onopentag, ontext, onclosetag }, { xmlMode: wordTargets !== null }).end(source);
+  const options = { xmlMode: wordTargets !== null, recognizeCDATA: true };
+  new Parser({ onopentag, ontext, onclosetag }, options).end(source);
 
   // Skip the HTML `<head>` if the body has the link, because a redirect page contains the same link in both.
   const body = textOf(runs.slice(bodyStart));

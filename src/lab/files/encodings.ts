@@ -30,8 +30,8 @@ export interface EncodingPreview {
   readonly sample: string;
 }
 
-/** Some encodings turn the bytes that they do not use into control characters. */
-const INVALID = /[\uFFFD\x80-\x9F]/;
+/** Some encodings turn the bytes that they do not use into control characters or private ones. */
+const INVALID = /[\uFFFD\x80-\x9F\p{Co}]/u;
 
 const PREVIEW_BYTES = 8192;
 const SAMPLES_MAX = 5;
