@@ -3,6 +3,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { strToU8, zipSync } from 'fflate';
 import { afterAll, expect, test, vi } from 'vitest';
 import { writeWork } from '../grading/work.ts';
 import { LEGACY_ROSTERS } from '../testing/fixtures/legacy-rosters.ts';
@@ -58,6 +59,7 @@ test.each(LEGACY_ROSTERS)(
       table,
     );
     expect(code).toBe(0);
+    expect(output).toContain(`class.csv is read as ${encoding}: ${names.join(', ')}\n`);
     expect(output).toMatch(new RegExp(`^${names[0]},.*a\\.json`, 'm'));
     expect(output).toContain('Tydzień 一');
   },
@@ -79,6 +81,38 @@ test('a script and an assignment take the option too, in either form', async () 
     });
   expect(await loom('run', script, '--encoding', 'klingon')).toEqual({
     code: 2,
-    output: expect.stringContaining('needs the name of an encoding'),
+    output: expect.stringContaining('no encoding named `klingon`'),
   });
+});
+
+test('a name that cannot be decoded never gives a hand-in to the wrong student', async () => {
+  const week = saved(
+    'a.yaml',
+    'format: loom-assignment/1\nid: a\ntitle: A\ntasks: [{ rule: vote }]',
+  );
+  const work = (by: string, text: string) =>
+    strToU8(
+      writeWork({ assignment: 'a', by, tasks: { 'rule:vote': { kind: 'rule', text, tries: 1 } } }),
+    );
+  // Each `~` becomes a byte that is not UTF-8, as in an archive that Windows has packed.
+  const archive = zipSync({
+    '~ukasz Nowak_1_assignsubmission_file/a.json': work('Łukasz Nowak', 'true'),
+    'Pawe~ Bem_2_assignsubmission_file/a.json': work('Józef Król', 'false'),
+    '~~~~_3_assignsubmission_file/a.json': work('李明', '1 == 1'),
+  });
+  const inDos = Buffer.from(archive)
+    .toString('latin1')
+    .replace(/[~\w ]+_assign/g, (name) => name.replaceAll('~', '\x9D'));
+  const roster = saved('names.txt', 'Łukasz Nowak\nPaweł Bem\nJózef Król\n李明');
+  const { output } = await loom(
+    'grade',
+    week,
+    saved('all.zip', Buffer.from(inDos, 'latin1')),
+    '--roster',
+    roster,
+  );
+  expect(output).toMatch(/^Łukasz Nowak,Not solved,/m);
+  expect(output).toContain('Nothing from Paweł Bem, Józef Król and 李明.');
+  expect(output).toMatch(/Who is “Pawe\uFFFD Bem”.* may be Paweł Bem/);
+  expect(output).toContain('Unpack it yourself');
 });

@@ -22,7 +22,7 @@ export function readLimited(
   const input = readBytes(file, max);
   if (!input.ok) return input;
   const first = decode(input.bytes);
-  const encoding = first.needsEncoding === true ? namedEncoding() : null;
+  const encoding = first.needsEncoding === true ? namedEncoding(file, input.bytes) : null;
   const read = encoding === null ? first : decode(input.bytes, encoding);
   if (read.ok || read.needsEncoding !== true) return read;
   return refuse(read.reason + encodingAdvice(input.bytes));

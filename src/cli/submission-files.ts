@@ -30,7 +30,7 @@ export function sourcesUnder(root: string): Source[] {
 
 /** Returns the encoding of `--encoding`. Without that option, it prints how the file reads in each likely one. */
 export async function encodingOfHandIn(path: string, bytes: Uint8Array): Promise<string | null> {
-  const encoding = namedEncoding();
+  const encoding = namedEncoding(path, bytes);
   const advice = encoding === null ? encodingAdvice(bytes) : '';
   if (advice !== '')
     process.stderr.write(

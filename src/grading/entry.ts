@@ -2,6 +2,7 @@
 
 import { digestOf } from '../base/hash.ts';
 import { t } from '../language/translate.ts';
+import { REPLACEMENT } from '../lab/files/decode.ts';
 import { fileKindOf } from '../lab/files/file-kind.ts';
 import { ASSIGNMENT_MARK } from './assignment-link.ts';
 import { revisionNumber, revisionsOf, type Assignment, type Library } from './assignment.ts';
@@ -67,7 +68,7 @@ export function entryOf({ payload, ...origin }: Submission, course: Course): Gra
   if ('work' in found) {
     const { work, gradedBy } = found;
     const relabeledBy = ownerOfLabel(label, work);
-    const owner = origin.owner ?? relabeledBy;
+    const owner = origin.owner === null ? relabeledBy : withLetters(origin.owner, work);
     const fingerprint = digestOf(writeWork(work)).slice(0, 8);
     return { ...blank, owner, relabeledBy, by: work.by, fingerprint, work, gradedBy };
   }
@@ -75,6 +76,18 @@ export function entryOf({ payload, ...origin }: Submission, course: Course): Gra
   const isAssigned = revisionForSingleRuns(course).tasks.some((task) => task.id === id);
   const by = isLink ? label : tidyName(nameInFile(payload.text));
   return { ...blank, by, problem: found, meantFor: isAssigned ? `challenge:${id}` : null };
+}
+
+const asciiOf = (name: string): string => name.normalize('NFC').replace(/\P{ASCII}/gu, '');
+
+/**
+ * Completes a sender's name whose letters could not be decoded, if all its ASCII letters are those of the name in the
+ * work. Any other name stays as it is, so that the teacher is asked who the sender is.
+ */
+function withLetters(owner: Submitter, { by }: StudentWork): Submitter {
+  const known = asciiOf(owner.name);
+  const fits = owner.name.includes(REPLACEMENT) && /[a-z]{2}/i.test(known) && known === asciiOf(by);
+  return fits ? { ...owner, name: by } : owner;
 }
 
 /** Treats `?by=` as the sender if it differs from the name in the work. Loom writes the same name in both places. */

@@ -1,6 +1,5 @@
 // Formats the grades for individual challenges as a list with one line per submission, for the page and for `loom grade`.
 
-import { REPLACEMENT } from '../lab/files/decode.ts';
 import { inEnglish, paragraph, t } from '../language/translate.ts';
 import { listed } from '../projections/state/format.ts';
 import { keyOf } from './assignment.ts';
@@ -52,7 +51,7 @@ function reasonWords(diagnosis: Diagnosis): string {
 
 export function listedNote(outcome: SubmissionResult): string {
   const { entry, diagnosis } = outcome;
-  const { by: signature, forwarder, path } = entry;
+  const { by: signature, forwarder } = entry;
   const name = listedName(outcome);
   const isSignatureExplained =
     signature === '' || diagnosis.kind === 'copied' || resembles(signature, name);
@@ -61,9 +60,6 @@ export function listedNote(outcome: SubmissionResult): string {
     reasonWords(diagnosis),
     isSignatureExplained ? null : t('The name in the hand-in is {signature}.', { signature }),
     sender === '' || resembles(sender, name) ? null : t('It was sent by {sender}.', { sender }),
-    path.includes(REPLACEMENT)
-      ? t('The name of this file is not UTF-8. Unpack its archive yourself, and add the folder.')
-      : null,
   ]);
 }
 

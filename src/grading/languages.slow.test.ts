@@ -78,7 +78,8 @@ async function classFiles(): Promise<Files> {
     [folderOf('Mo Orr', 'task.txt')]: assignment.ok ? assignment.fragment : '',
     'ned.json': writeWork({ ...ann, by: 'Ned Poe', assignment: 'week-2' }),
     'oz.json': writeHandIn({ challenge: 'depose', by: 'Oz Rao', hints: 0, moment: idle }),
-    'form.csv': Buffer.from('Name,Link\nZo\xEB Sun,Sorry\n,Later', 'latin1'),
+    'form.csv': 'Name,Link\nZoë Sun,Sorry\n,Later',
+    'old.csv': Buffer.from('Name,Link\nZo\xEB Sun,Sorry', 'latin1'),
   };
 }
 
@@ -133,9 +134,9 @@ test('each kind of hand-in is told apart', () => {
     'Mo Orr: assignment',
     'Ned Poe: other-assignment',
     'Oz Rao: other-challenge',
-    'Zo\uFFFD Sun: nothing',
+    'Zoë Sun: nothing',
     'form, row 3: nothing',
-    'form: damaged',
+    'old: damaged',
   ]);
 });
 

@@ -91,11 +91,12 @@ function enterFile(outer: ReadContext, name: string): ReadContext {
   return { ...outer, path, owner, depth: outer.depth + 1 };
 }
 
-function submission({ path, place, owner }: Origin, payload: Payload): Submission {
-  // A name with unreadable letters would match the wrong student or none, so the name in the work counts instead.
-  const isUnread = payload.kind !== 'none' && owner?.name.includes(REPLACEMENT) === true;
-  return { path, place, owner: isUnread ? { ...owner, name: '' } : owner, payload };
-}
+const submission = ({ path, place, owner }: Origin, payload: Payload): Submission => ({
+  path,
+  place,
+  owner,
+  payload,
+});
 
 const rejected = (at: Origin, kind: ReadFailure['kind'], reason: () => string): Submission =>
   submission(at, { kind: 'none', problem: readFailure(kind, reason) });
@@ -149,8 +150,14 @@ async function* fromOtherEncoding(at: ReadContext, bytes: Uint8Array): AsyncGene
   const encoding = (await at.askEncoding(at.path, bytes)) ?? 'utf-8';
   const read = readFileText(bytes, encoding);
   if (read.ok) return yield* fromText(at, read.text);
-  yield* intact.filter(({ payload }) => isTable || payload.kind !== 'none');
-  return yield rejected(at, 'damaged', () => textProblem(bytes, encoding));
+  const usable = intact.filter(({ payload }) => payload.kind !== 'none');
+  yield* usable;
+  return yield rejected(at, 'damaged', () =>
+    paragraph([
+      textProblem(bytes, encoding),
+      usable.length > 0 ? t('Only its links were read.') : null,
+    ]),
+  );
 }
 
 const isRow = ({ unit }: FilePart): boolean => unit === 'row';
@@ -185,6 +192,12 @@ async function* fromZip(at: ReadContext, bytes: Uint8Array): AsyncGenerator<Subm
         t('This file cannot be unpacked. Ask for it again.'),
       );
   if (files.length === 0) yield rejected(at, 'nothing', () => t('This archive is empty.'));
+  if (files.some(({ path }) => personOfPath(path)?.name.includes(REPLACEMENT)))
+    yield rejected(at, 'damaged', () =>
+      t(
+        'Some students’ names in this archive are not UTF-8. Unpack it yourself, and add the folder instead.',
+      ),
+    );
   return undefined;
 }
 

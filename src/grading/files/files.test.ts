@@ -73,18 +73,11 @@ describe('a file that is not UTF-8', () => {
     expect(
       await people(legacy('form.csv', FORM), legacy('run.json', '{"by": "Zo\xEB"}'), unmarked),
     ).toEqual([
-      ['', true],
-      ['Zo\uFFFD', expect.stringContaining('no link')],
-      [undefined, expect.stringContaining('Line 2 is not valid UTF-8')],
+      ['\uFFFDucja B\uFFFDk', true],
+      [undefined, expect.stringMatching(/^Line 2 is not valid UTF-8.* Only its links/)],
       [undefined, expect.stringContaining('Line 1 is not valid UTF-8')],
       [undefined, expect.stringContaining('UTF-16 without a byte order mark')],
     ]);
-  });
-
-  test('as a name in an archive names nobody, and its link counts', async () => {
-    const archive = Buffer.from(zip({ 'Zo~_1_assignsubmission_file/a.txt': ADDRESS }));
-    const inDos = archive.toString('latin1').replaceAll('Zo~_1', 'Zo\x89_1');
-    expect(await people(legacy('class.zip', inDos))).toEqual([['', true]]);
   });
 });
 

@@ -49,17 +49,17 @@ export function previewsOf(bytes: Uint8Array): EncodingPreview[] {
     const text = peekText(excerpt, encoding);
     // Ignore the last character, which the end of the excerpt may have cut in two.
     if (INVALID.test(text.slice(0, -1))) return [];
-    return { encoding, label: label(), sample: samplesOf(text).join(', ') };
+    return { encoding, label: label(), sample: sampleOf(text) };
   });
 }
 
-/** Skips samples that add no new letter, because similar encodings share some letters, such as `ó`. */
-function samplesOf(text: string): string[] {
+/** Returns a few non-ASCII names or words. It skips those that add no new letter, because similar encodings share some letters, such as `ó`. */
+export function sampleOf(text: string): string {
   const samples: string[] = [];
-  for (const sample of text.match(SAMPLE) ?? []) {
+  for (const [sample] of text.matchAll(SAMPLE)) {
     const letters = sample.match(/\P{ASCII}/gu) ?? [];
     if (letters.some((letter) => !samples.join('').includes(letter))) samples.push(sample.trim());
     if (samples.length === SAMPLES_MAX) break;
   }
-  return samples;
+  return samples.join(', ');
 }

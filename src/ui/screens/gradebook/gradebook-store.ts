@@ -142,6 +142,22 @@ export function useEntries(assignment: Assignment): readonly GradeEntry[] {
 const identityOf = ({ path, place, payload }: Submission): string =>
   JSON.stringify([path, place, payload]);
 
+/** Drops what a new reading of the same file corrects, as when the teacher has now chosen its encoding. */
+function dropCorrected(incoming: readonly Submission[]): void {
+  const { submissions, check } = useGradebook.getState();
+  const paths = new Set(incoming.map(({ path }) => path));
+  const owners = new Map(incoming.map((each) => [identityOf(each), each.owner]));
+  const kept = submissions.filter((old) => {
+    if (!paths.has(old.path)) return true;
+    const owner = owners.get(identityOf(old));
+    const isFailedFile = old.payload.kind === 'none' && old.place.length === 0;
+    return owner === undefined ? !isFailedFile : equalPlain(owner, old.owner);
+  });
+  if (kept.length === submissions.length) return;
+  useGradebook.setState({ submissions: kept });
+  checkAgainst(check?.assignment ?? null);
+}
+
 function addSubmissions(incoming: readonly Submission[]): void {
   const { submissions, check, assignment } = useGradebook.getState();
   // An assignment embeds its challenges, so challenge files matter only when grading individual challenges.
@@ -167,6 +183,7 @@ export async function addSources(
     const added: Submission[] = [];
     const handedIn = await withoutAssignment(await sources);
     for await (const submission of collect(handedIn, askEncoding)) added.push(submission);
+    dropCorrected(added);
     addSubmissions(added);
   } finally {
     useGradebook.setState(({ reading }) => ({ reading: reading - 1 }));

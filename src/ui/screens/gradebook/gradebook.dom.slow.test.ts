@@ -187,6 +187,19 @@ test('a roster that is not UTF-8 is refused, until the teacher picks the preview
   }
 });
 
+test('a table that is added again in the right encoding replaces its earlier reading', async () => {
+  const page = await openPage('?teachers=hand-ins&storage=memory&host=one');
+  const form = { 'form.csv': Buffer.from('Name,Link\n\xA3ucja,Sorry\nB\xB9k,Later', 'latin1') };
+  const shownAfter = async (choice: string | RegExp) => {
+    await addFiles(page, form);
+    await page.click(choice);
+    return page.texts('tbody tr').map((row) => row.split(' ')[0]);
+  };
+  expect(await shownAfter('None of these')).toEqual(['form']);
+  expect(await shownAfter(/^Western European £/)).toHaveLength(2);
+  expect((await shownAfter(/^Central European/)).toSorted()).toEqual(['Bąk', 'Łucja']);
+});
+
 test('a platform’s table gets scaled grades in the chosen column, and keeps other grades unless told', async () => {
   const page = await graded(
     'Student,Week 1,Extra\nPoints Possible,20,50\nAnn Lee,,\nBo Kim,7,8\nCy Diaz,,',
