@@ -1,5 +1,8 @@
 // Writes the commands' output files. A file is written atomically, through a hidden temporary file (a draft) that is then
 // renamed over the target, and only if `overwrite.ts` allows the target to be replaced.
+//
+// The package `write-file-atomic` (8.0) cannot do this job. It ignores a short write, so a full disk makes it replace a
+// good file with a truncated one and report success.
 
 import {
   chmodSync,
