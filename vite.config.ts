@@ -61,7 +61,7 @@ export default defineConfig(({ isSsrBuild }) => ({
   ],
   define: buildConstants(),
   // Without this, Vite discovers worker-only packages too late and reloads the page.
-  optimizeDeps: { include: ['idb', 'intl-messageformat', 'sorted-btree'] },
+  optimizeDeps: { include: ['birpc', 'idb', 'intl-messageformat', 'sorted-btree'] },
   build: {
     outDir: '../dist',
     emptyOutDir: true,

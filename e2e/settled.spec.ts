@@ -42,7 +42,7 @@ test('the page settles after leaving a lesson that was still starting', async ({
         for (const { prototype } of [Worker, MessagePort])
           prototype.postMessage = new Proxy(Reflect.get(prototype, 'postMessage'), {
             apply: (post, port, args) =>
-              args[0]?.call === 'import' ? resolve() : Reflect.apply(post, port, args),
+              args[0]?.m === 'import' ? resolve() : Reflect.apply(post, port, args),
           });
       }),
   );

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { importPart } from './downloads.ts';
 import { asWork, pendingWork } from './pending-work.ts';
-import { connect, serve } from './rpc.ts';
+import { connect, nextTask, serve } from './rpc.ts';
 
 test('failed work is no longer pending', async () => {
   const work = asWork('doomed', Promise.reject(new Error('No.')));
@@ -32,6 +32,7 @@ test.each(['fail', 'abandon'] as const)(
     expect(pending()).toEqual(['endless']);
     caller[end](new Error('The thread has ended.'));
     caller.call.endless().catch(() => {});
+    await nextTask();
     expect(pending()).toEqual([]);
   },
 );

@@ -8,6 +8,7 @@ interface Calls {
   later(text: string): string;
   fail(kind: 'damage' | 'other'): void;
   never(): void;
+  uncloneable(): unknown;
 }
 
 const ports: MessagePort[] = [];
@@ -27,6 +28,7 @@ function setUp() {
         : new DOMException('no room', 'QuotaExceededError');
     },
     never: () => new Promise<void>(() => undefined),
+    uncloneable: () => Symbol('local'),
   });
   return connect<Calls>(port2);
 }
@@ -49,6 +51,7 @@ test('an error is rethrown at the caller with its name and fields', async () => 
   const damage = await call.fail('damage').catch((error: unknown) => error);
   expect(damage).toBeInstanceOf(DamagedData);
   expect(damage).toMatchObject({ where: 'loom/x', what: 'It is torn.', later: true });
+  await expect(call.uncloneable()).rejects.toMatchObject({ name: 'DataCloneError' });
 });
 
 test('when the server is gone, pending and later calls fail', async () => {

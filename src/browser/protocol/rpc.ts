@@ -1,7 +1,8 @@
 // Typed RPC between two threads: one side serves a table of functions, and the other calls them and gets promises.
 // Arguments and results are plain data. Expected failures are ordinary results, and a thrown error is rethrown in the
-// caller.
+// caller. birpc matches calls with their responses, and this file adds waiting for code and replacing a server.
 
+import { createBirpc, type BirpcReturn, type ChannelOptions } from 'birpc';
 import { DamagedData } from './open-database.ts';
 import { settledOrStalled } from './downloads.ts';
 import { beginWork } from './pending-work.ts';
@@ -13,12 +14,6 @@ export interface Port {
   start?(): void;
 }
 
-type Calls<Table> = {
-  readonly [Name in keyof Table]: Table[Name] extends (...args: infer Args) => infer Answer
-    ? (...args: Args) => Promise<Awaited<Answer>>
-    : never;
-};
-
 /** The handlers for a table of calls. Each may return its result directly or as a promise. */
 export type RpcHandlers<Table> = {
   readonly [Name in keyof Table]: Table[Name] extends (...args: infer Args) => infer Answer
@@ -26,21 +21,22 @@ export type RpcHandlers<Table> = {
     : never;
 };
 
-interface Request {
-  readonly call: string;
-  readonly id: number;
-  readonly args: readonly unknown[];
-}
-
-/** The response to the request whose id is `answer`. */
-type Answer =
-  | { readonly answer: number; readonly value: unknown }
-  | { readonly answer: number; readonly error: SentError };
-
 interface SentError {
   readonly name: string;
   readonly message: string;
   readonly damage?: Pick<DamagedData, 'where' | 'what' | 'later'>;
+}
+
+/** Structured cloning drops an error's class and fields, so they are sent as data. `e` is a response's error. */
+const WITH_ERRORS: Pick<ChannelOptions, 'serialize' | 'deserialize'> = {
+  serialize: (message) => (message.e ? { ...message, e: sentError(message.e) } : message),
+  deserialize: (message) => (message.e ? { ...message, e: receivedError(message.e) } : message),
+};
+
+/** The port also carries other messages, such as the conductor's events, which birpc ignores. */
+function listen(port: Port, receive: (message: unknown) => void): void {
+  port.addEventListener('message', ({ data }) => receive(data));
+  port.start?.();
 }
 
 /** Serves the calls that arrive on the port, replying to each as soon as it completes. `finish` post-processes each result. */
@@ -64,28 +60,30 @@ export function serve<Table>(
     queue = ready;
     return ready.then(() => needed);
   };
-  const respond = async ({ call, id, args }: Request) => {
-    try {
-      const needed = prepare(call, args);
-      if (needed !== null || queue !== null) await enqueue(needed);
-      const value = await finish(call, await functions[call]?.(...args));
-      port.postMessage({ answer: id, value } satisfies Answer);
-    } catch (error) {
-      port.postMessage({ answer: id, error: sentError(error) } satisfies Answer);
-    }
+  const respond = async (call: string, args: readonly unknown[]): Promise<unknown> => {
+    const needed = prepare(call, args);
+    if (needed !== null || queue !== null) await enqueue(needed);
+    // Look up the function only now, because preparing a call may add it to the table.
+    return finish(call, await functions[call]?.(...args));
   };
-  port.addEventListener('message', (event) => {
-    const request = event.data as Partial<Request>;
-    if (request.call !== undefined) void respond(request as Request);
+  createBirpc(functions, {
+    ...WITH_ERRORS,
+    post: (message) => port.postMessage(message),
+    on: (receive) => listen(port, receive),
+    resolver:
+      (call) =>
+      (...args) =>
+        respond(call, args),
+    // If a result cannot be cloned, send that error instead. Otherwise the caller would wait forever.
+    onGeneralError: () => true,
   });
-  port.start?.();
 }
 
 export const nextTask = (): Promise<void> => new Promise((resolve) => void setTimeout(resolve, 0));
 
 /** The client side of a connection. */
-export interface Caller<Table> {
-  readonly call: Calls<Table>;
+export interface Caller<Table extends object> {
+  readonly call: BirpcReturn<Table>;
   /** Stops counting unanswered calls as pending work. Call this after deliberately stopping the server. */
   abandon(): void;
   /** Rejects all pending and future calls with this error, because the server is gone. */
@@ -105,72 +103,58 @@ export type FallbackResults<Table> = {
 interface PendingCall {
   readonly call: string;
   readonly resolve: (value: unknown) => void;
-  readonly reject: (error: Error) => void;
   readonly endWork: (() => void) | null;
 }
 
-export function connect<Table>(first: Port): Caller<Table> {
-  const waiting = new Map<number, PendingCall>();
-  let port: Port | null = null;
-  let queued: Request[] = [];
+export function connect<Table extends object>(first: Port): Caller<Table> {
+  const waiting = new Set<PendingCall>();
+  let port: Port | null = first;
+  let queued: unknown[] = [];
   let failure: Error | null = null;
-  let lastId = 0;
   let isAbandoned = false;
-  const onMessage = (event: MessageEvent) => {
-    const response = event.data as Answer;
-    if (response.answer === undefined) return;
-    const waiter = waiting.get(response.answer);
-    waiting.delete(response.answer);
-    waiter?.endWork?.();
-    if ('error' in response) waiter?.reject(receivedError(response.error));
-    else waiter?.resolve(response.value);
-  };
-  const attach = (next: Port): void => {
-    port = next;
-    port.addEventListener('message', onMessage);
-    port.start?.();
-    for (const request of queued.splice(0)) port.postMessage(request);
-  };
-  const send = (name: string, args: readonly unknown[]) =>
-    new Promise<unknown>((resolve, reject) => {
-      if (failure !== null) return reject(failure);
-      lastId += 1;
-      const endWork = isAbandoned ? null : beginWork(name);
-      waiting.set(lastId, { call: name, resolve, reject, endWork });
-      const request: Request = { call: name, id: lastId, args };
-      if (port === null) queued.push(request);
-      else port.postMessage(request);
-    });
-  const endAllWork = (): void => waiting.forEach(({ endWork }) => endWork?.());
-  const settlePending = (fallbacks: Readonly<Record<string, unknown>>, error: Error): void => {
-    for (const { call, resolve, reject } of waiting.values())
-      if (call in fallbacks) resolve(fallbacks[call]);
-      else reject(error);
-    endAllWork();
-    waiting.clear();
-  };
-  attach(first);
+  let receive: (message: unknown) => void;
+  const rpc = createBirpc<Table>(
+    {},
+    {
+      ...WITH_ERRORS,
+      post: (message) => (port === null ? queued.push(message) : port.postMessage(message)),
+      on: (listener) => listen(first, (receive = listener)),
+      // A call may wait for virtual time, or for the user.
+      timeout: -1,
+      async onRequest({ m: call }, send, resolve) {
+        if (failure !== null) throw failure;
+        const pending = { call, resolve, endWork: isAbandoned ? null : beginWork(call) };
+        waiting.add(pending);
+        await send().finally(() => {
+          waiting.delete(pending);
+          pending.endWork?.();
+        });
+      },
+    },
+  );
+  const rejectPending = (error: Error): void =>
+    void rpc.$rejectPendingCalls(({ reject }) => reject(error));
   return {
-    call: new Proxy({} as Calls<Table>, {
-      get:
-        (_target, name) =>
-        (...args: readonly unknown[]) =>
-          send(String(name), args),
-    }),
+    call: rpc,
     abandon() {
       isAbandoned = true;
-      endAllWork();
+      for (const { endWork } of waiting) endWork?.();
     },
     fail(error) {
       failure = error;
-      settlePending({}, error);
+      rejectPending(error);
     },
-    disconnect(answers, error) {
+    disconnect(answers: Readonly<Record<string, unknown>>, error) {
       port = null;
       queued = [];
-      settlePending(answers, error);
+      for (const { call, resolve } of waiting) if (call in answers) resolve(answers[call]);
+      rejectPending(error);
     },
-    connect: attach,
+    connect(next) {
+      port = next;
+      listen(port, receive);
+      for (const request of queued.splice(0)) port.postMessage(request);
+    },
   };
 }
 

@@ -62,9 +62,10 @@ export function staticSession({ records, at, state, runs = false }: StaticPage):
   const port: Port = {
     addEventListener: (_, listener) => void listeners.push(listener),
     postMessage(message) {
-      const { call, id, args } = message as { call: string; id: number; args: [{ by: Micros }] };
+      // These are birpc's messages. Answering at once keeps a frame's whole cost in that frame.
+      const { m: call, i, a: args } = message as { m: string; i: string; a: [{ by: Micros }] };
       if (call === 'pump') sendUntil(reached + args[0].by);
-      send({ answer: id, value: answers[call] });
+      send({ t: 's', i, r: answers[call] });
     },
   };
   const session = new PageSession(connect<ConductorCalls>(port));
