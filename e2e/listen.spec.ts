@@ -87,7 +87,9 @@ test('going back in time is announced, and the log can be read row by row', asyn
   await expect(log.getByRole('row')).toHaveCount(2);
 });
 
-test('a long log renders only a few rows', async ({ page }) => {
+test('a long log renders only a few rows, and follows new ones only at its end', async ({
+  page,
+}) => {
   await openStopped(page, '?seed=7&storage=memory');
   await page.evaluate(async () => {
     for (let key = 0; key < 40; key++) await window.lab.run(`put k${key} 1`);
@@ -99,4 +101,34 @@ test('a long log renders only a few rows', async ({ page }) => {
   const total = Number(await log.getAttribute('aria-rowcount'));
   expect(total).toBeGreaterThan(100);
   expect(await log.getByRole('row').count()).toBeLessThan(60);
+
+  const newest = async () =>
+    log.locator(`[aria-rowindex="${await log.getAttribute('aria-rowcount')}"]`);
+  const addRows = async (): Promise<void> => {
+    await page.evaluate(async () => {
+      for (let key = 0; key < 5; key++) await window.lab.run(`put k${key} 2`);
+      await window.lab.run('wait 2s');
+    });
+    await settled(page);
+  };
+  await page.setViewportSize({ width: 1366, height: 560 });
+  await settled(page);
+  await expect(await newest()).toBeInViewport();
+  // New rows must be there as soon as the log has grown, or a frame would show an empty box.
+  const misses = await log.evaluateHandle((grid) => {
+    const counts: (string | null)[] = [];
+    new MutationObserver(() => {
+      const count = grid.getAttribute('aria-rowcount');
+      if (grid.querySelector(`[aria-rowindex="${count}"]`) === null) counts.push(count);
+    }).observe(grid, { attributeFilter: ['aria-rowcount'] });
+    return counts;
+  });
+  await addRows();
+  await expect(await newest()).toBeInViewport();
+  expect(await misses.jsonValue()).toEqual([]);
+
+  await log.evaluate((grid) => grid.scrollTo(0, 50 * 26));
+  await settled(page);
+  await addRows();
+  await expect(log.locator('[aria-rowindex="51"]')).toBeInViewport();
 });

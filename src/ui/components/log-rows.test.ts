@@ -1,4 +1,4 @@
-// Tests the event log's filters, its columns, and which rows are drawn while scrolling.
+// Tests the event log's filters and columns.
 
 import { describe, expect, test } from 'vitest';
 import { listRecord, newEventList } from '../../projections/explanations/events/event-list.ts';
@@ -6,14 +6,7 @@ import { foldRecord } from '../../projections/fold/fold.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import { lineText, type ListLine } from '../../projections/topics/wording/line.ts';
 import { recorded } from '../../testing/harness/drivers/lab-of.ts';
-import {
-  logColumnsOf,
-  EVERYTHING,
-  filtered,
-  marksOf,
-  regionBefore,
-  rowsInView,
-} from './log-rows.ts';
+import { logColumnsOf, EVERYTHING, filtered, marksOf, regionBefore } from './log-rows.ts';
 
 const line = (n: number, rest: Partial<ListLine> = {}): ListLine => ({
   n,
@@ -71,16 +64,6 @@ describe('the event log', () => {
       others: [0, 2],
     });
     expect(marksOf(line(1, { nodes: [] }), columns)).toEqual({ actor: null, others: [] });
-  });
-
-  test('draws only the rows near the visible area', () => {
-    expect(rowsInView({ top: 0, height: 260 }, 26, 20_000)).toEqual({ from: 0, to: 18 });
-    const middle = rowsInView({ top: 260_000, height: 260 }, 26, 20_000);
-    expect(middle.to - middle.from).toBeLessThan(30);
-    expect(middle.from).toBeLessThanOrEqual(10_000);
-    // A position past the end is clamped, and a short list is shown in full.
-    expect(rowsInView({ top: Number.MAX_SAFE_INTEGER, height: 400 }, 28, 300).to).toBe(300);
-    expect(rowsInView({ top: 1e9, height: 260 }, 26, 5)).toEqual({ from: 0, to: 5 });
   });
 });
 

@@ -67,16 +67,3 @@ export function marksOf(line: ListLine, columns: readonly NodeId[]): RowMarks {
   const [actor = null, ...others] = indexes;
   return { actor, others: [...new Set(others)].filter((index) => index !== actor) };
 }
-
-/** The range of rows to render: those in view plus a margin. A scroll position past the end is clamped. */
-export function rowsInView(
-  scroll: { readonly top: number; readonly height: number },
-  rowHeight: number,
-  count: number,
-): { readonly from: number; readonly to: number } {
-  const fit = Math.ceil(scroll.height / rowHeight);
-  const first = Math.min(Math.floor(scroll.top / rowHeight), Math.max(0, count - fit));
-  return { from: Math.max(0, first - OVERSCAN), to: Math.min(count, first + fit + OVERSCAN) };
-}
-
-const OVERSCAN = 8;

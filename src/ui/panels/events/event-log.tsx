@@ -1,7 +1,15 @@
 // Renders the event log as a virtualized space–time table, with a column for each node and a row for each event. Hovering
 // a row highlights its causes and effects, and clicking it jumps to its time and subject.
 
-import { memo, useCallback, useMemo, useState, type KeyboardEvent } from 'react';
+import {
+  memo,
+  useCallback,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  type KeyboardEvent,
+} from 'react';
 import { t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { clock, nameAmong, series } from '../../../projections/state/format.ts';
@@ -93,29 +101,41 @@ function useRows(lines: readonly ListLine[], minRowHeight: number) {
   const { source } = useLive();
   const past = usePastView();
   const [active, setActive] = useState<string | null>(null);
-  const view = useRowWindow<HTMLDivElement>(lines.length, { row: minRowHeight, anchor: 'newest' });
+  const view = useRowWindow(lines.length, minRowHeight, {
+    anchorTo: 'end',
+    followOnAppend: true,
+    scrollEndThreshold: minRowHeight,
+  });
+  const { list } = view;
+  const height = list.scrollRect?.height ?? 0;
+  const lastHeight = useRef(Infinity);
+  // Start at the end, and stay there if the box shrinks, as it does when the “viewing the past” bar appears.
+  useLayoutEffect(() => {
+    if (list.isAtEnd(lastHeight.current - height + 1)) list.scrollToEnd();
+    lastHeight.current = height;
+  }, [list, height]);
   const { highlight, trace } = useLinks(source);
-  const { from, to } = view;
-  const rows = lines.slice(from, to).map((line, i) => {
+  const rows = list.getVirtualItems().map(({ index: at, start: top }) => {
+    const line = lines[at]!;
     const key = lineKey(line);
     return {
       key,
       line,
-      at: from + i,
-      top: (from + i) * view.rowHeight,
+      at,
+      top,
       link: linkOf(highlight, key),
       active: active === key,
       later: past !== null && line.n >= past.records,
     };
   });
-  return { ...view, source, highlight, trace, active, setActive, rows };
+  return { ...view, height, source, highlight, trace, active, setActive, rows };
 }
 
 const EmptyNote = ({ lines }: { lines: readonly ListLine[] }) =>
   lines.length === 0 && <p className="panel-empty log-none">{t('No such event yet.')}</p>;
 
 function List({ lines }: { lines: readonly ListLine[] }) {
-  const { box, onScroll, rowHeight, trace, setActive, rows } = useRows(lines, PHONE_ROW_HEIGHT);
+  const { box, rowHeight, trace, setActive, rows } = useRows(lines, PHONE_ROW_HEIGHT);
   const choose = useCallback(
     (line: ListLine) => {
       setActive(lineKey(line));
@@ -124,7 +144,7 @@ function List({ lines }: { lines: readonly ListLine[] }) {
     [trace, setActive],
   );
   return (
-    <div ref={box} className="log-rows" onScroll={onScroll}>
+    <div ref={box} className="log-rows">
       <ol
         aria-label={t('Events, oldest first')}
         style={{ height: lines.length * rowHeight, position: 'relative' }}
@@ -140,7 +160,7 @@ function List({ lines }: { lines: readonly ListLine[] }) {
 
 function Rows({ lines, columns }: RowsProps) {
   const view = useRows(lines, ROW_HEIGHT);
-  const { source, box, height, rowHeight, onScroll, reveal, rows } = view;
+  const { source, box, height, rowHeight, list, rows } = view;
   const { highlight, trace, active, setActive } = view;
   const indexOf = (key: string | null | undefined) =>
     key === null || key === undefined ? -1 : lines.findLastIndex((line) => lineKey(line) === key);
@@ -151,7 +171,7 @@ function Rows({ lines, columns }: RowsProps) {
     if (line === undefined) return;
     setActive(lineKey(line));
     trace(line);
-    reveal(at);
+    list.scrollToIndex(at);
   };
   const go = useCallback(
     (line: ListLine) => {
@@ -185,7 +205,6 @@ function Rows({ lines, columns }: RowsProps) {
       )}
       aria-rowcount={lines.length}
       aria-activedescendant={rows.some((row) => row.active) ? rowId(active) : undefined}
-      onScroll={onScroll}
       onKeyDown={onKeyDown}
       onMouseLeave={() => trace(null)}
     >

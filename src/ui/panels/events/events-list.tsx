@@ -34,8 +34,8 @@ import { Slots } from './row-recycling.ts';
 const LINES_MAX = 150;
 /** The number of lines listed until the user scrolls. It is small because the list changes twelve times a second. */
 const INITIAL_LINES = 30;
-/** The options for virtualizing the list. `row` is the minimum height of `.event-button`. */
-const WINDOW = { row: 34, anchor: 'top' } as const;
+/** The minimum height of `.event-button`. */
+const ROW_HEIGHT = 34;
 
 /** The kinds of events that are listed by default in the bank view, where replication is only background activity. */
 const BANK_FAMILIES: readonly LineFamily[] = ['clients', 'faults'];
@@ -139,11 +139,12 @@ function Rows({ lines, chosen, onChoose }: RowsProps) {
   );
   const [limit, setLimit] = useState(INITIAL_LINES);
   const listedCount = Math.min(limit, lines.length);
-  const { box, onScroll, top, to } = useRowWindow<HTMLDivElement>(listedCount, WINDOW);
+  const { box, list } = useRowWindow(listedCount, ROW_HEIGHT);
   // While time runs, rows below the visible area would needlessly render twelve times a second. Replace them with empty
   // space of the same height.
-  const drawnCount = playing && top === 0 ? to : listedCount;
-  const shown = lines.slice(-drawnCount).toReversed();
+  const drawnCount =
+    playing && list.scrollOffset === 0 ? list.getVirtualIndexes().length : listedCount;
+  const shown = lines.slice(lines.length - drawnCount).toReversed();
   const [slots] = useState(() => new Slots());
   const keys = shown.map(lineKey);
   const recycledKeys = slots.keysFor(keys);
@@ -152,12 +153,11 @@ function Rows({ lines, chosen, onChoose }: RowsProps) {
     <WholeLines
       ref={box}
       className="job-body event-rows"
-      style={{ '--left-out': (listedCount - drawnCount) * WINDOW.row } as CSSProperties}
-      onScroll={({ currentTarget: list }) => {
-        const below = list.scrollHeight - list.scrollTop - list.clientHeight;
-        onScroll();
-        if (list.scrollTop === 0) setLimit(INITIAL_LINES);
-        else if (below < list.clientHeight) setLimit(Math.min(LINES_MAX, limit + INITIAL_LINES));
+      style={{ '--left-out': (listedCount - drawnCount) * ROW_HEIGHT } as CSSProperties}
+      onScroll={({ currentTarget: { scrollHeight, scrollTop, clientHeight } }) => {
+        const below = scrollHeight - scrollTop - clientHeight;
+        if (scrollTop === 0) setLimit(INITIAL_LINES);
+        else if (below < clientHeight) setLimit(Math.min(LINES_MAX, limit + INITIAL_LINES));
       }}
     >
       <ol aria-label={t('Newest first')}>

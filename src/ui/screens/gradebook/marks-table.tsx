@@ -224,16 +224,13 @@ interface GridProps {
 function MarksGrid({ book, columns, rows, children }: GridProps): ReactNode {
   const isBusy = useBusy();
   const { groups, ordered, startsGroup } = columns;
-  const { box, onScroll, from, to, rowHeight } = useRowWindow<HTMLDivElement>(rows.length, {
-    row: ROW_HEIGHT,
-    anchor: 'top',
-  });
+  const { box, list, rowHeight } = useRowWindow(rows.length, ROW_HEIGHT);
+  const inView = list.getVirtualIndexes();
   const [focused, setFocused] = useState(0);
   // The rows around the focus keep their marks even out of view, so that the next key finds a button to move to.
-  const hasMarks = (r: number): boolean =>
-    (r >= from && r < to) || Math.abs(r - focused) <= PAGE_ROWS;
+  const hasMarks = (r: number): boolean => inView.includes(r) || Math.abs(r - focused) <= PAGE_ROWS;
   return (
-    <div ref={box} className="marks" onScroll={onScroll}>
+    <div ref={box} className="marks">
       <table>
         <thead>
           <tr>
