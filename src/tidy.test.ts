@@ -81,7 +81,7 @@ const LAYERS: Record<string, { below: string[]; packages: string[] }> = {
       'tikv',
       'base',
     ],
-    packages: ['virtual:languages', 'idb', 'fflate'],
+    packages: ['virtual:languages', 'idb', 'fflate', 'birpc'],
   },
   ui: {
     below: [
@@ -109,6 +109,7 @@ const LAYERS: Record<string, { below: string[]; packages: string[] }> = {
       'zustand',
       'radix-ui',
       'downshift',
+      '@tanstack',
       'minisearch',
       'qr',
       'modern-screenshot',
