@@ -3,7 +3,8 @@
 import { problemWords } from '../src/lab/syntax/field-path.ts';
 import { devices, expect, test, type Page } from './support/test.ts';
 import { playScene } from '../src/scenes/play-scene.ts';
-import { readScene } from '../src/scenes/scene-reader.ts';
+import { SCENE_FILE } from '../src/scenes/scene-reader.ts';
+import { readData } from '../src/scenes/file-format.ts';
 import { CHALLENGES } from '../src/lessons/catalogue.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { serveCardsLesson } from './support/cards-lesson.ts';
@@ -274,7 +275,7 @@ test('the challenges’ solutions give the same journal in the browser as in Nod
 }) => {
   await openStopped(page, fast);
   for (const source of CHALLENGES) {
-    const read = readScene(source);
+    const read = readData(SCENE_FILE, source);
     if (!read.ok) throw new Error(problemWords(read.problem, source));
     const { lab } = await playScene(read.scene);
     for (const line of read.scene.challenge?.solution[0] ?? [])

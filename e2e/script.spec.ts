@@ -1,7 +1,8 @@
 // Tests that one script is a lesson, a talk, a live figure, a demo and a task, with the journal of `loom run` in each.
 
 import { writeAssignmentLink } from '../src/grading/assignment-link.ts';
-import { readAssignmentText } from '../src/grading/assignment-text.ts';
+import { assignmentFormat } from '../src/grading/assignment.ts';
+import { readText } from '../src/scenes/format-text.ts';
 import { LIBRARY } from '../src/lessons/library.ts';
 import { Demo } from '../src/package/demo.ts';
 import { recordingOfScript } from '../src/scenes/script-recording.ts';
@@ -107,7 +108,10 @@ test('a script without sentences has Loom’s headlines, in the reader’s langu
 
 test('an assigned script counts once it is played to its end', async ({ page }) => {
   const file = 'format: loom-assignment/1\nid: w\ntitle: Week\ntasks: [{ lesson: story.loom }]';
-  const read = readAssignmentText(file, LIBRARY, () => STORY);
+  const read = readText(
+    assignmentFormat(LIBRARY, () => STORY),
+    file,
+  );
   const link = read.ok ? writeAssignmentLink(read.assignment) : read;
   await page.goto(`/?host=one&storage=memory${link.ok ? link.fragment : ''}`);
   await page.getByLabel('Your name').fill('Zoë');

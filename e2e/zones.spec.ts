@@ -8,7 +8,8 @@ import { axeFindings } from './support/screen-page.ts';
 import { faultsAtEverySize } from './support/sweep.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { labOfRecording } from '../src/testing/harness/drivers/lab-of.ts';
-import { readScene } from '../src/scenes/scene-reader.ts';
+import { SCENE_FILE } from '../src/scenes/scene-reader.ts';
+import { readData } from '../src/scenes/file-format.ts';
 import { sceneFragment } from '../src/scenes/scene-link.ts';
 
 const zoneLink = (page: Page) =>
@@ -95,7 +96,7 @@ test('in a lesson, the latency between two zones can be dragged', async ({ page 
     label: ['Cut', 'Open'],
     do: ['{{$ocean}}'],
   };
-  const read = readScene({
+  const read = readData(SCENE_FILE, {
     format: 'loom/1',
     id: 'ocean',
     title: 'The ocean',

@@ -10,7 +10,8 @@ import { STAGE_SIZE } from '../../src/package/stage.ts';
 import { Take } from '../../src/package/take.ts';
 
 import { playScene } from '../../src/scenes/play-scene.ts';
-import { readScene } from '../../src/scenes/scene-reader.ts';
+import { SCENE_FILE } from '../../src/scenes/scene-reader.ts';
+import { readData } from '../../src/scenes/file-format.ts';
 import { NEWEST_EDITION } from '../../src/tikv/editions.ts';
 import { expect, freshTest as test } from '../support/test.ts';
 
@@ -191,7 +192,7 @@ test('a lesson’s waiting lines are played, and give the same hash as in Node',
   await demo.open('?scene=waits.yaml', { exact });
   await demo.run('speed 1s');
   await demo.toTheEnd();
-  const read = readScene(source);
+  const read = readData(SCENE_FILE, source);
   expect(await demo.hash()).toBe(read.ok && (await playScene(read.scene)).hash);
   expect(take.frames).toBeGreaterThan(10);
 });

@@ -16,8 +16,10 @@ import { LIBRARY } from '../lessons/library.ts';
 import { revisionOf } from '../grading/challenge-revision.ts';
 import { attemptWith } from '../scenes/play-attempt.ts';
 import { readAssignmentBody, writeAssignmentLink } from '../grading/assignment-link.ts';
-import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
+import { readText } from '../scenes/format-text.ts';
+import { writeAssignmentText } from '../grading/assignment-text.ts';
 import {
+  assignmentFormat,
   fileNameOf,
   withheldProblem,
   type Assignment,
@@ -126,12 +128,13 @@ test('a link for students omits solutions, wrong attempts, explanations and hidd
 });
 
 test('the teacher’s file round-trips, and errors in it are reported with line numbers', () => {
-  expect(readAssignmentText(writeAssignmentText(customAssignment), LIBRARY)).toEqual({
+  expect(readText(assignmentFormat(LIBRARY), writeAssignmentText(customAssignment))).toEqual({
+    cuts: [],
     ok: true,
     assignment: customAssignment,
   });
   const reasonOf = (rest: string) => {
-    const read = readAssignmentText(`format: loom-assignment/1\nid: a\n${rest}`, LIBRARY);
+    const read = readText(assignmentFormat(LIBRARY), `format: loom-assignment/1\nid: a\n${rest}`);
     return read.ok ? '' : read.reason;
   };
   expect(reasonOf('title: A\ntasks:\n  - challenge: stop-write')).toMatch(

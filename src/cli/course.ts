@@ -13,8 +13,9 @@ import { assignmentOf, plannedRevisions } from '../lessons/schedule.ts';
 import { builtPage } from '../package/built-page.ts';
 import { plural, withPeriod } from '../projections/state/format.ts';
 import { writeAssignmentLink } from '../grading/assignment-link.ts';
-import { readAssignmentText } from '../grading/assignment-text.ts';
+import { readText } from '../scenes/format-text.ts';
 import {
+  assignmentFormat,
   assignmentOfChallenges,
   assignmentTitle,
   fileNameOf,
@@ -76,10 +77,13 @@ export function assignmentIn(file: string): Assignment {
   const read =
     fileKindOf(text) === 'class-file'
       ? readClassAssignment(text, LIBRARY)
-      : readAssignmentText(text, LIBRARY, (name) => {
-          const path = resolve(dirname(file), name);
-          return existsSync(path) ? textOf(path, SCENE_BYTES_MAX) : null;
-        });
+      : readText(
+          assignmentFormat(LIBRARY, (name) => {
+            const path = resolve(dirname(file), name);
+            return existsSync(path) ? textOf(path, SCENE_BYTES_MAX) : null;
+          }),
+          text,
+        );
   if (!read.ok) throw usageError(`${file}: ${read.reason}`);
   const withheld = withheldProblem(read.assignment.tasks);
   if (withheld !== null) throw usageError(`${file}: ${withheld}`);

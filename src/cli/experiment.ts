@@ -9,13 +9,11 @@ import {
   unusedValueLines,
 } from '../experiments/check-experiment.ts';
 import { experimentCsv, variedColumns } from '../experiments/csv.ts';
-import { withSeeds } from '../experiments/experiment-file.ts';
-import {
-  EXPERIMENT_MARK,
-  readExperimentLink,
-  writeExperimentLink,
-} from '../experiments/experiment-link.ts';
-import { readExperimentText, writeExperimentText } from '../experiments/experiment-text.ts';
+import { EXPERIMENT_FILE, withSeeds } from '../experiments/experiment-file.ts';
+import { readFileLink } from '../scenes/format-link.ts';
+import { readText } from '../scenes/format-text.ts';
+import { writeExperimentLink } from '../experiments/experiment-link.ts';
+import { writeExperimentText } from '../experiments/experiment-text.ts';
 import type { Experiment, ExperimentRun } from '../experiments/experiment.ts';
 import { findingsOf } from '../experiments/findings.ts';
 import { recordRun } from '../experiments/play-run.ts';
@@ -85,11 +83,12 @@ function listBuiltIn(): void {
 function experimentNamed(name: string): Experiment {
   const builtIn = builtInExperiment(name);
   if (builtIn !== null) return builtIn;
-  const mark = name.indexOf(EXPERIMENT_MARK);
-  if (mark >= 0) return orRefuse('The link', readExperimentLink(name.slice(mark))).experiment;
+  const mark = name.indexOf(EXPERIMENT_FILE.mark);
+  if (mark >= 0)
+    return orRefuse('The link', readFileLink(EXPERIMENT_FILE, name.slice(mark))).experiment;
   const file = readAuthored(name, ['experiment']);
   if (file !== null)
-    return orRefuse(name, readExperimentText(orRefuse(name, file).text)).experiment;
+    return orRefuse(name, readText(EXPERIMENT_FILE, orRefuse(name, file).text)).experiment;
   const hint = suggestion(closestWord(name, EXPERIMENT_IDS), EXPERIMENT_IDS);
   throw usageError(`There is no experiment or file ${name}. ${hint}`);
 }
@@ -97,7 +96,7 @@ function experimentNamed(name: string): Experiment {
 function withSeedsOption(experiment: Experiment, option: string | undefined): Experiment {
   if (option === undefined) return experiment;
   const read = withSeeds(experiment, wholeNumber('seeds', option, 1));
-  if (!read.ok) throw usageError(`--seeds: ${read.problem}`);
+  if (!read.ok) throw usageError(`--seeds: ${read.problem.message}`);
   return read.experiment;
 }
 

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { puzzleFragment } from '../puzzles/puzzle-link.ts';
+import { puzzleFragment } from '../puzzles/read-puzzle.ts';
 import { CUSTOM_PUZZLE, puzzleWith } from '../testing/fixtures/custom-puzzle.ts';
 import { outputOf } from '../testing/harness/drivers/command-output.ts';
 import { checkAny } from './course.ts';

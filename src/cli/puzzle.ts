@@ -10,7 +10,9 @@ import { nameOfTxn, programsOf, txnsOf } from '../schedules/notation/schedule.ts
 import { puzzleNamed, PUZZLES } from '../puzzles/built-in.ts';
 import { planOfPuzzle } from '../puzzles/fixes.ts';
 import { breaksPuzzle, checkPuzzle, findFlaw } from '../puzzles/judge-puzzle.ts';
-import { PUZZLE_MARK, readPuzzleLink } from '../puzzles/puzzle-link.ts';
+import { PUZZLE_FILE } from '../puzzles/read-puzzle.ts';
+import { readFileLink } from '../scenes/format-link.ts';
+import { readText } from '../scenes/format-text.ts';
 import {
   fixWords,
   goalWords,
@@ -21,7 +23,6 @@ import {
   puzzleTitle,
 } from '../puzzles/puzzle-words.ts';
 import { goalsOf, type Puzzle, type PuzzleFix } from '../puzzles/puzzle.ts';
-import { readPuzzleText } from '../puzzles/read-puzzle.ts';
 import { printOrder, readFix, readOrder } from '../puzzles/typed-answer.ts';
 import { drawRun } from '../schedules/pictures/run-picture.ts';
 import type { RunPlan } from '../schedules/runs/prepared-cluster.ts';
@@ -57,10 +58,11 @@ const print = (...blocks: (string | null)[]): void =>
 function puzzleFrom(name: string): Puzzle {
   const builtIn = puzzleNamed(name);
   if (builtIn !== undefined) return builtIn;
-  const linkStart = name.indexOf(PUZZLE_MARK);
-  if (linkStart >= 0) return orRefuse('The link', readPuzzleLink(name.slice(linkStart))).puzzle;
+  const linkStart = name.indexOf(PUZZLE_FILE.mark);
+  if (linkStart >= 0)
+    return orRefuse('The link', readFileLink(PUZZLE_FILE, name.slice(linkStart))).puzzle;
   const file = readAuthored(name, ['puzzle']);
-  if (file !== null) return orRefuse(name, readPuzzleText(orRefuse(name, file).text)).puzzle;
+  if (file !== null) return orRefuse(name, readText(PUZZLE_FILE, orRefuse(name, file).text)).puzzle;
   const ids = PUZZLES.map(({ id }) => id);
   const hint = suggestion(closestWord(name, ids), ids);
   throw usageError(safeLines(`There is no puzzle or file ${name}. ${hint}`));

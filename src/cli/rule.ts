@@ -5,7 +5,8 @@ import { closestWord } from '../base/closest-word.ts';
 import type { ExpressionProblem } from '../base/expression.ts';
 import { hasKinds } from '../exercises/cases.ts';
 import { builtInExercises, findExercise } from '../exercises/catalog.ts';
-import { readExerciseText, type ExerciseFile } from '../exercises/exercise-file.ts';
+import { readText } from '../scenes/format-text.ts';
+import { EXERCISE_FILE, type ExerciseFile } from '../exercises/exercise-file.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { judgeRule } from '../exercises/referee.ts';
 import { tally, type RefereeProgress, type RuleVerdict } from '../exercises/verdict.ts';
@@ -43,7 +44,7 @@ function readArgs(args: readonly string[]) {
 type ParsedExercise = ExerciseFile & { readonly cuts?: readonly YamlLineProblem[] };
 
 function exerciseIn(file: string, text: string): ParsedExercise {
-  const read = readExerciseText(text);
+  const read = readText(EXERCISE_FILE, text);
   if (!read.ok) throw usageError(`${file}: ${read.reason}`);
   return read;
 }

@@ -10,9 +10,9 @@ import { examineDraft } from '../scenes/draft-mistakes.ts';
 import { goldenDifference, goldenOf, type Golden, type GoldenScene } from '../scenes/golden.ts';
 import { playScene, type PlayedScene } from '../scenes/play-scene.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
-import { problemWords } from '../lab/syntax/field-path.ts';
+import { readData } from '../scenes/file-format.ts';
 import type { Scene, SceneSource } from '../scenes/scene-format.ts';
-import { readScene, writeScene } from '../scenes/scene-reader.ts';
+import { SCENE_FILE, writeScene } from '../scenes/scene-reader.ts';
 import { failureWords, type SceneStepResult } from '../scenes/scene-run.ts';
 import { readSceneText, writeSceneText, type SceneTextRead } from '../scenes/scene-yaml.ts';
 import type { SceneFinding } from '../scenes/scene-warnings.ts';
@@ -132,8 +132,8 @@ function readNamed(name: string): { readonly read: SceneTextRead; readonly text:
 }
 
 function sceneOf(source: SceneSource): Scene {
-  const read = readScene(source);
-  if (!read.ok) throw usageError(`${source.id}: ${problemWords(read.problem, source)}`);
+  const read = readData(SCENE_FILE, source);
+  if (!read.ok) throw usageError(`${source.id}: ${read.reason}`);
   return read.scene;
 }
 

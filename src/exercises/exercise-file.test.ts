@@ -2,7 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { compareOnCases, compileExerciseRule } from './cases.ts';
-import { readExercise } from './exercise-file.ts';
+import { EXERCISE_FILE } from './exercise-file.ts';
+import { readData } from '../scenes/file-format.ts';
 import { differsFinding } from './verdict-words.ts';
 
 const FIELDS = {
@@ -13,7 +14,7 @@ const FIELDS = {
   facts: { index: 'its index', committed: { about: 'your commit index', values: [2] } },
   answer: 'index >= committed',
 };
-const read = (fields: object) => readExercise({ ...FIELDS, ...fields });
+const read = (fields: object) => readData(EXERCISE_FILE, { ...FIELDS, ...fields });
 
 test('an exercise gets its file’s values, table and scenarios, or their defaults', () => {
   const config = { 'disk.fsync': 7 };
@@ -42,7 +43,8 @@ test.each([
   ['wrong.1', { wrong: ['true', 'term > 1'] }],
   ['scenes.0.config', { scenes: [{ title: 'A', script: 'heal', config: { nothing: 1 } }] }],
 ])('a mistake is reported at %s', (place, fields) => {
-  expect(read(fields).path?.join('.')).toBe(place);
+  const refused = read(fields);
+  expect(refused.ok || refused.problem.path.join('.')).toBe(place);
 });
 
 test('a rule that differs gets its case, both answers, and the advice for that case', () => {

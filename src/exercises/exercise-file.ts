@@ -1,10 +1,10 @@
-// Reads a teacher's exercise file and checks every expression in it. Each error names the path of the faulty field.
+// Declares a teacher's exercise file for `readData`, and checks every expression in it.
 
 import * as v from 'valibot';
 import { closestWord } from '../base/closest-word.ts';
 import { type FactType, type FactValue } from '../base/flat-rule.ts';
-import { clusterShapeProblem, refuse, type Read } from '../lab/recording/recording-format.ts';
-import { readShape } from '../lab/syntax/schema-problem.ts';
+import { listOf } from '../lab/commands/atoms.ts';
+import { clusterShapeProblem } from '../lab/recording/recording-format.ts';
 import { inLanguage, type LocalizedText } from '../language/authored.ts';
 import { inEnglish, paragraph, perLanguage, t } from '../language/translate.ts';
 import { series, suggestion } from '../projections/state/format.ts';
@@ -22,13 +22,10 @@ import {
 } from './exercise.ts';
 import { asSentence } from '../projections/topics/wording/line.ts';
 import { inLanguages } from '../scenes/field-schemas.ts';
-import { SCENE_LENGTH_MAX } from '../scenes/scene-yaml.ts';
-import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
+import { FieldError, refuseField, type FileFormat } from '../scenes/file-format.ts';
 import { EXERCISE_FORMAT } from '../lab/files/formats.ts';
-import { explainedByKind } from '../lab/files/wrong-kind.ts';
 
 const CASES_MAX = 20_000;
-const ALIASES_MAX = 20;
 
 const plainText = (most: number) =>
   v.pipe(
@@ -36,11 +33,6 @@ const plainText = (most: number) =>
     v.maxLength(most, () => t('must have at most {most} characters', { most })),
   );
 const localizedText = (most: number) => inLanguages(plainText(most));
-const list = <Item extends v.GenericSchema>(item: Item, most: number) =>
-  v.pipe(
-    v.array(item, () => t('must be a list')),
-    v.maxLength(most, () => t('must have at most {most} items', { most })),
-  );
 /** YAML parses an unquoted `true` as a boolean, so booleans are accepted and converted to text. */
 const expression = v.pipe(
   v.union([v.string(), v.boolean()], () => t('must be an expression')),
@@ -49,23 +41,22 @@ const expression = v.pipe(
 const value = v.nullable(
   v.union([v.number(), v.boolean(), plainText(60)], () => t('must be a plain value')),
 );
-const tooManyLabels = (): string => t('must have at most 6 labels');
 /** A table's row or column labels, with their conditions. Either a map or a list, but only a list can be translated. */
 const labels = v.lazy((given) =>
   Array.isArray(given)
-    ? v.pipe(
-        v.array(v.strictObject({ label: localizedText(40), when: expression })),
-        v.maxLength(6, tooManyLabels),
-      )
+    ? listOf(v.strictObject({ label: localizedText(40), when: expression }), 6)
     : v.pipe(
         v.record(plainText(40), expression, () => t('must give each label its condition')),
-        v.check((all) => Object.keys(all).length <= 6, tooManyLabels),
+        v.check(
+          (all) => Object.keys(all).length <= 6,
+          () => t('must have at most 6 labels'),
+        ),
       ),
 );
 /** A scenario's script: one string or a list of lines. Only a list allows translated captions. */
 const script = v.lazy((given) =>
   Array.isArray(given)
-    ? list(
+    ? listOf(
         v.union([plainText(500), v.strictObject({ caption: localizedText(300) })], notALine),
         100,
       )
@@ -80,7 +71,7 @@ const notForTeachers = (): string =>
 const PROMPT = 'Say yes if';
 
 export const ExerciseSchema = v.strictObject({
-  format: v.literal(EXERCISE_FORMAT, () => t('must be {format}', { format: EXERCISE_FORMAT })),
+  format: v.literal(EXERCISE_FORMAT),
   name: v.pipe(
     plainText(40),
     v.regex(/^[a-z][a-z0-9-]*$/, () => t('must be lowercase letters, digits and hyphens')),
@@ -95,7 +86,7 @@ export const ExerciseSchema = v.strictObject({
       v.union(
         [
           localizedText(100),
-          v.strictObject({ about: localizedText(100), values: list(value, 20) }),
+          v.strictObject({ about: localizedText(100), values: listOf(value, 20) }),
         ],
         () => t('must be a description, or have the fields about and values'),
       ),
@@ -112,10 +103,10 @@ export const ExerciseSchema = v.strictObject({
       ),
     }),
   ),
-  hints: v.optional(list(localizedText(300), 5), []),
+  hints: v.optional(listOf(localizedText(300), 5), []),
   table: v.optional(v.strictObject({ rows: labels, columns: labels })),
   mistakes: v.optional(
-    list(
+    listOf(
       v.strictObject({
         when: v.exactOptional(expression),
         cost: localizedText(300),
@@ -126,7 +117,7 @@ export const ExerciseSchema = v.strictObject({
     ),
   ),
   scenes: v.optional(
-    list(
+    listOf(
       v.strictObject({
         title: localizedText(60),
         script,
@@ -140,8 +131,8 @@ export const ExerciseSchema = v.strictObject({
     ),
     [],
   ),
-  right: v.optional(list(expression, 10), []),
-  wrong: v.optional(list(expression, 20), []),
+  right: v.optional(listOf(expression, 10), []),
+  wrong: v.optional(listOf(expression, 20), []),
 });
 
 type File = v.InferOutput<typeof ExerciseSchema>;
@@ -152,51 +143,20 @@ export interface ExerciseFile {
   /** Sample answers that the teacher considers right or wrong. `loom check` verifies that they are graded that way. */
   readonly right: readonly string[];
   readonly wrong: readonly string[];
-  /** The file's validated fields. Passing them to `readExercise` gives the same exercise again. */
+  /** The file's validated fields. Passing them to `readData` gives the same exercise again. */
   readonly file: File;
 }
 
-/** Thrown to stop reading at the first problem. `readExercise` catches it and returns an error result. */
-class ExerciseError extends Error {
-  readonly path: readonly (string | number)[];
-
-  constructor(path: readonly (string | number)[], message: string) {
-    super(
-      path.length === 0
-        ? message
-        : t('{place}: {problem}', { place: path.join('.'), problem: message }),
-    );
-    this.path = path;
-  }
-}
-
-export type ExerciseRead = Read<ExerciseFile> & { readonly path?: ExerciseError['path'] };
-
-/** Validates an exercise file. Invalid input gives an error result, never an exception. */
-export function readExercise(data: unknown): ExerciseRead {
-  try {
-    const file = fileOf(data);
-    return { ok: true, exercise: exerciseIn(file), right: file.right, wrong: file.wrong, file };
-  } catch (thrown) {
-    if (!(thrown instanceof ExerciseError)) throw thrown;
-    return { ...refuse(thrown.message), path: thrown.path };
-  }
-}
-
-/** Parses and validates an exercise. Invalid text gives an error result, never an exception. */
-export const readExerciseText = (text: string): YamlRead<ExerciseFile> =>
-  explainedByKind(text, ['exercise'], parseExercise(text));
-
-function parseExercise(text: string): YamlRead<ExerciseFile> {
-  if (text.length > SCENE_LENGTH_MAX)
-    return refuse(
-      t('The exercise has {length} characters, and Loom reads at most {most}.', {
-        length: text.length,
-        most: SCENE_LENGTH_MAX,
-      }),
-    );
-  return readYaml<ExerciseFile>(text, t('An exercise'), readExercise, ALIASES_MAX);
-}
+export const EXERCISE_FILE: FileFormat<File, ExerciseFile> = {
+  kind: 'exercise',
+  names: [EXERCISE_FORMAT],
+  mark: '#x=',
+  notThisKind: (format) =>
+    t('This is not an exercise. An exercise begins with format: {format}', { format }),
+  yaml: {},
+  schema: ExerciseSchema,
+  build: (file) => ({ exercise: exerciseIn(file), right: file.right, wrong: file.wrong, file }),
+};
 
 const cache = perLanguage(() => new WeakMap<File, Exercise>());
 
@@ -217,18 +177,6 @@ type FactFields = NonNullable<File['facts']>[string];
 
 const hasValues = (fact: FactFields): fact is Extract<FactFields, { values: unknown }> =>
   typeof fact === 'object' && 'values' in fact;
-
-function fileOf(data: unknown): File {
-  const read = readShape(ExerciseSchema, data);
-  if (read.ok) return read.value;
-  const { path, message } = read.problem;
-  if (path.length === 0)
-    throw new ExerciseError(
-      [],
-      t('An exercise begins with `format: {format}`.', { format: EXERCISE_FORMAT }),
-    );
-  throw new ExerciseError(path, message);
-}
 
 const suggestionFor = (word: string, known: readonly string[]): string =>
   suggestion(closestWord(word, known), known);
@@ -263,7 +211,7 @@ function factsOf(file: File, builtIn: Exercise | undefined): readonly Fact[] {
   const types = WRITABLE_RULES.get(file.rule);
   if (types === undefined) {
     const hint = suggestionFor(file.rule, [...WRITABLE_RULES.keys()]);
-    throw new ExerciseError(
+    throw new FieldError(
       ['rule'],
       paragraph([t('`{rule}` is not a rule that can be written.', { rule: file.rule }), hint]),
     );
@@ -272,18 +220,18 @@ function factsOf(file: File, builtIn: Exercise | undefined): readonly Fact[] {
   const given = Object.entries(file.facts ?? {});
   if (given.length === 0 && builtIn !== undefined) return builtIn.facts;
   if (given.length === 0)
-    throw new ExerciseError(['facts'], t('describe some of: {names}.', { names: series(names) }));
+    throw new FieldError(['facts'], t('describe some of: {names}.', { names: series(names) }));
   return given.map(([name, fact]) => {
     const type = Object.hasOwn(types, name) ? types[name] : undefined;
     if (type === undefined)
-      throw new ExerciseError(
+      throw new FieldError(
         ['facts', name],
         paragraph([t('this rule has no such fact.'), suggestionFor(name, names)]),
       );
     const usual = builtIn?.facts.find((each) => each.name === name)?.values ?? USUAL_VALUES[type];
     const { about, values } = hasValues(fact) ? fact : { about: fact, values: usual };
     if (values.length === 0 || !values.every((each) => hasType(type, each)))
-      throw new ExerciseError(
+      throw new FieldError(
         ['facts', name],
         t('give it `about`, and `values` of the type {type}.', { type }),
       );
@@ -294,7 +242,7 @@ function factsOf(file: File, builtIn: Exercise | undefined): readonly Fact[] {
 function exerciseOf(file: File): Exercise {
   const { name, title, intro, prompt, rule, answer = '', outcomes, hints } = file;
   if (findExercise(name) !== null)
-    throw new ExerciseError(
+    throw new FieldError(
       ['name'],
       t('`{name}` is a built-in exercise. Choose another name.', { name }),
     );
@@ -302,12 +250,12 @@ function exerciseOf(file: File): Exercise {
   const facts = factsOf(file, builtIn);
   const count = facts.reduce((product, { values }) => product * values.length, 1);
   if (count > CASES_MAX)
-    throw new ExerciseError(
+    throw new FieldError(
       ['facts'],
       t('their values make more than {most} cases. List fewer.', { most: CASES_MAX }),
     );
   if (outcomes && (answer !== '' || Object.values(outcomes).some(({ length }) => length !== count)))
-    throw new ExerciseError(['outcomes'], asSentence(notForTeachers()));
+    throw new FieldError(['outcomes'], asSentence(notForTeachers()));
   // The built-in exercise for the same rule supplies defaults, but only if the file uses all of that exercise's inputs.
   const base = builtIn?.facts.length === facts.length ? builtIn : undefined;
   checkExpressions(file, facts);
@@ -329,17 +277,19 @@ function exerciseOf(file: File): Exercise {
     table: tableOf(file) ?? base?.table ?? plainTable(),
     mistakes: file.mistakes?.map(mistakeOf) ?? base?.mistakes ?? [],
     scenes: file.scenes.map(({ title, stores, script, config }, i) => {
-      const problem = clusterShapeProblem({ stores, clients: 3, settings: config });
-      if (problem !== null) throw new ExerciseError(['scenes', i, 'config'], problem);
+      refuseField(
+        ['scenes', i, 'config'],
+        clusterShapeProblem({ stores, clients: 3, settings: config }),
+      );
       return { title: inLanguage(title), stores, script: scriptOf(script), settings: config };
     }),
   };
   const cases = smallCases(draft);
   const right = rightAnswers(draft);
   const [example] = cases;
-  if (example === undefined) throw new ExerciseError(['possible'], t('no case makes it true.'));
+  if (example === undefined) throw new FieldError(['possible'], t('no case makes it true.'));
   if (cases.every((each) => right(each) === right(example)))
-    throw new ExerciseError(
+    throw new FieldError(
       ['answer'],
       t('it says the same to every case. Give the facts other values.'),
     );
@@ -383,9 +333,9 @@ const tableOf = ({ table }: File): Exercise['table'] | undefined =>
 function checkExpressions(file: File, facts: readonly Fact[]): void {
   const check = (text: string | undefined, ...path: (string | number)[]): void => {
     if (text === undefined && file.outcomes !== undefined) return;
-    if (text === undefined) throw new ExerciseError(path, t('is missing.'));
+    if (text === undefined) throw new FieldError(path, t('is missing.'));
     const checked = checkAnswer({ facts }, text);
-    if (!checked.ok) throw new ExerciseError(path, mistakeWords(checked.problem.mistake));
+    if (!checked.ok) throw new FieldError(path, mistakeWords(checked.problem.mistake));
   };
   check(file.answer, 'answer');
   check(file.possible ?? 'true', 'possible');

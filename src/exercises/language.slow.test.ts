@@ -7,7 +7,8 @@ import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
 import { inScrambled } from '../testing/scrambled-language.ts';
 import { builtInExercises, findExercise } from './catalog.ts';
 import { checkExercise } from './check-exercise.ts';
-import { readExerciseText } from './exercise-file.ts';
+import { EXERCISE_FILE } from './exercise-file.ts';
+import { readText } from '../scenes/format-text.ts';
 import { judgeRule } from './referee.ts';
 import type { RuleVerdict } from './verdict.ts';
 import { everyNth, isWholeMatrix } from '../testing/harness/whole-matrix.ts';
@@ -64,7 +65,7 @@ scenes:
   - { title: In vain, script: "wait until {false} within 100ms" }
   - { title: A typo, script: "kil s1" }`;
   const [inVain, typo] = await inScrambled(() => {
-    const read = readExerciseText(text);
+    const read = readText(EXERCISE_FILE, text);
     if (!read.ok) throw new Error(read.reason);
     return checkExercise(read);
   });

@@ -17,7 +17,8 @@ import {
   smallCases,
 } from './cases.ts';
 import { builtInExercises, findExercise } from './catalog.ts';
-import { readExerciseText } from './exercise-file.ts';
+import { EXERCISE_FILE } from './exercise-file.ts';
+import { readText } from '../scenes/format-text.ts';
 import { checkAnswer } from './exercise.ts';
 import { playScenario } from './play-scenario.ts';
 import { judgeRule } from './referee.ts';
@@ -179,13 +180,13 @@ describe('an exercise in YAML', () => {
   const HEAD = 'format: loom-rule/1\nname: mine\ntitle: Mine\n';
 
   test('inherits missing fields from the built-in exercise for the same rule', () => {
-    const read = readExerciseText(`${HEAD}rule: truncate\nanswer: conflict`);
+    const read = readText(EXERCISE_FILE, `${HEAD}rule: truncate\nanswer: conflict`);
     expect(read).toMatchObject({ exercise: { number: null, picture: 'tail', source: 'Raft' } });
   });
 
   test('tolerates word processor characters, and warns about texts that YAML split', () => {
     const rest = 'rule:\u00A0truncate\nanswer: “conflict ? true : false”\nhints: [Look, then cut.]';
-    expect(readExerciseText(HEAD + rest)).toMatchObject({
+    expect(readText(EXERCISE_FILE, HEAD + rest)).toMatchObject({
       exercise: { answer: 'conflict ? true : false' },
       cuts: [{ line: 6, message: expect.stringContaining('comma') }],
     });
@@ -209,7 +210,7 @@ describe('an exercise in YAML', () => {
     ],
     [`rule: ${'['.repeat(20_000)}`, /nested this deeply/],
   ])('refuses %.30j', (rest, reason) => {
-    expect(readExerciseText(HEAD + rest)).toMatchObject({
+    expect(readText(EXERCISE_FILE, HEAD + rest)).toMatchObject({
       ok: false,
       reason: expect.stringMatching(reason),
     });
@@ -217,7 +218,8 @@ describe('an exercise in YAML', () => {
 });
 
 test('an exercise without a table counts its cases', () => {
-  const read = readExerciseText(
+  const read = readText(
+    EXERCISE_FILE,
     [
       'format: loom-rule/1\nname: beat\ntitle: Beat\nrule: raft/heartbeat-commit-bound',
       'facts: { committed: yours, matched: theirs }\nanswer: committed <= matched',

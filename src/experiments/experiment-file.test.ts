@@ -2,11 +2,14 @@
 
 import { expect, test } from 'vitest';
 import { experimentWith, SMALL_EXPERIMENT } from '../testing/fixtures/experiment-fields.ts';
-import { experimentFragment, readExperimentLink } from './experiment-link.ts';
-import { readExperimentText, writeExperimentText } from './experiment-text.ts';
+import { EXPERIMENT_FILE } from './experiment-file.ts';
+import { readFileLink } from '../scenes/format-link.ts';
+import { readText } from '../scenes/format-text.ts';
+import { experimentFragment } from './experiment-link.ts';
+import { writeExperimentText } from './experiment-text.ts';
 
 test.each([
-  [{ format: 'loom-experiment/2' }, 'A newer version of Loom'],
+  [{ format: 'loom-experiment/2' }, 'Open it with a newer version'],
   [{ format: 'loom/1' }, 'This is not an experiment.'],
   [{ theroy: [] }, 'Did you mean `theory`?'],
   [{ vary: { n: [1] } }, 'starts with $'],
@@ -57,7 +60,7 @@ test.each([
   ['time: now', 'time: ! quiet()', /^Line 12.*quotes/],
 ])('YAML that would lose its meaning is refused with its line: %s', (before, after, reason) => {
   const text = writeExperimentText({ file: SMALL_EXPERIMENT }).replace(before, () => after);
-  expect(readExperimentText(text)).toMatchObject({
+  expect(readText(EXPERIMENT_FILE, text)).toMatchObject({
     ok: false,
     reason: expect.stringMatching(reason),
   });
@@ -71,6 +74,9 @@ test('a link and a file keep the order of the axes and of the measures', () => {
   });
   expect(experiment.measures.map(({ summary }) => summary)).toEqual(['median', 'share']);
   expect(experiment.theories[0]?.values).toEqual([4, null, null]);
-  expect(readExperimentLink(experimentFragment(experiment))).toEqual({ ok: true, experiment });
-  expect(readExperimentText(writeExperimentText(experiment))).toMatchObject({ experiment });
+  expect(readFileLink(EXPERIMENT_FILE, experimentFragment(experiment))).toEqual({
+    ok: true,
+    experiment,
+  });
+  expect(readText(EXPERIMENT_FILE, writeExperimentText(experiment))).toMatchObject({ experiment });
 });

@@ -1,13 +1,18 @@
-// Validates an experiment file and builds the experiment. An error gives the location, the problem and a suggested fix.
+// Declares an experiment's file for `readData`, and builds the experiment from it.
 
+import * as v from 'valibot';
 import { must } from '../base/assert.ts';
-import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import { fieldOf, problemWords, type FieldPath } from '../lab/syntax/field-path.ts';
-import { misspelled, readShape } from '../lab/syntax/schema-problem.ts';
 import { inLanguage, mainText, ownedText, type LocalizedText } from '../language/authored.ts';
 import { perLanguage, t } from '../language/translate.ts';
 import { capital } from '../projections/state/format.ts';
 import { EXPERIMENT_FORMAT } from '../lab/files/formats.ts';
+import {
+  FieldError,
+  readData,
+  refuseField,
+  type DataRead,
+  type FileFormat,
+} from '../scenes/file-format.ts';
 import { validateExperiment, isCondition } from './validate-experiment.ts';
 import { FILE_SCHEMA, type FileFields } from './experiment-schema.ts';
 import {
@@ -18,32 +23,35 @@ import {
   type ExperimentRemark,
   type VariedParam,
 } from './experiment.ts';
-import { FieldError, refuseField } from './field-error.ts';
 import { MEASURES_MAX, SERIES_MAX } from './limits.ts';
 import { theoryOf } from './theory.ts';
 import { unitOf, withUnit } from './value-words.ts';
 
-export type ExperimentRead = Read<{ readonly experiment: Experiment }> & {
-  readonly path?: FieldPath;
-  /** The error message without its location, for forms that show it next to the field. */
-  readonly problem?: string;
+export const EXPERIMENT_FILE: FileFormat<FileFields, { readonly experiment: Experiment }> = {
+  kind: 'experiment',
+  names: [EXPERIMENT_FORMAT],
+  mark: '#e=',
+  notThisKind: (format) =>
+    t('This is not an experiment. An experiment begins with format: {format}', { format }),
+  // Refuse the file if YAML silently dropped part of a value. Losing a leading `!` would invert a condition.
+  yaml: { refusesCut: () => true },
+  schema: FILE_SCHEMA,
+  // The library and recordings call the cluster's configuration `settings`.
+  adviceFor: (field) =>
+    field === 'settings' || field === 'config'
+      ? t('is not a field here. Settings go into `cluster.config`.')
+      : null,
+  build(_, file) {
+    validateExperiment(experimentOf(file, mainText));
+    return { experiment: reworded({ file }) };
+  },
 };
 
-/** Validates and builds an experiment. Invalid input gives an error result, never an exception. */
-export function readExperiment(data: unknown): ExperimentRead {
-  try {
-    const file = data as Experiment['file'];
-    validateExperiment(experimentOf(file, mainText));
-    return { ok: true, experiment: reworded({ file }) };
-  } catch (error) {
-    if (!(error instanceof FieldError)) throw error;
-    return { ...refuse(problemWords(error, data)), path: error.path, problem: error.problem };
-  }
-}
-
 /** Returns the experiment with this number of seeds. Its file is updated too, so that links and saved copies match. */
-export const withSeeds = ({ file }: Experiment, seeds: number): ExperimentRead =>
-  readExperiment({ ...file, seeds });
+export const withSeeds = (
+  { file }: Experiment,
+  seeds: number,
+): DataRead<{ readonly experiment: Experiment }> => readData(EXPERIMENT_FILE, { ...file, seeds });
 
 const cache = perLanguage(() => new WeakMap<object, Experiment>());
 
@@ -68,31 +76,6 @@ export function textsOfExperiment({ file }: Pick<Experiment, 'file'>): Localized
   return texts;
 }
 
-/** Validates the file's fields and expands their shorthand forms. Localized strings keep all their translations. */
-export function experimentFieldsOf(data: unknown): FileFields {
-  const format = fieldOf(data, 'format');
-  if (format !== EXPERIMENT_FORMAT) {
-    const typo = misspelled(data, ['format'], Object.keys(FILE_SCHEMA.entries));
-    throw new FieldError(typo?.path ?? [], typo?.message ?? formatProblem(format));
-  }
-  const read = readShape(FILE_SCHEMA, data, adviceFor);
-  if (!read.ok) throw new FieldError(read.problem.path, read.problem.message);
-  return read.value;
-}
-
-/** Points authors to `cluster.config` if they write `settings`, which is the name that the library and recordings use. */
-const adviceFor = (field: string): string | null =>
-  field === 'settings' || field === 'config'
-    ? t('is not a field here. Settings go into `cluster.config`.')
-    : null;
-
-const formatProblem = (format: unknown): string =>
-  typeof format === 'string' && /^loom-experiment\/\d+$/.test(format)
-    ? t('A newer version of Loom made this experiment. Open it with that version.')
-    : t('This is not an experiment. An experiment begins with format: {format}', {
-        format: EXPERIMENT_FORMAT,
-      });
-
 /** Picks one language's version of a localized string. */
 type Localize = (text: LocalizedText) => string;
 
@@ -101,7 +84,7 @@ const unitWords = (unit: LocalizedText, localize: Localize): string =>
   unit === 'ms' ? unit : localize(unit);
 
 function experimentOf(file: Experiment['file'], localize: Localize): Experiment {
-  const fields = experimentFieldsOf(file);
+  const fields = v.parse(FILE_SCHEMA, file);
   const { id, about, same, cluster, seeds, script, ask } = fields;
   const heading = {
     title: localize(fields.title),

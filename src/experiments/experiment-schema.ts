@@ -5,7 +5,8 @@ import { integer } from '../lab/commands/atoms.ts';
 import { t } from '../language/translate.ts';
 import {
   ACTING_FIELDS,
-  anyCase,
+  keyword,
+  oneOrMore,
   bound,
   line,
   lines,
@@ -18,19 +19,6 @@ import { STEPS_MAX } from '../scenes/scene-reader.ts';
 import { COLUMNS_MAX, RUNS_MAX } from './limits.ts';
 import { isRecord } from '../base/plain.ts';
 import { EXPERIMENT_FORMAT } from '../lab/files/formats.ts';
-
-/** A list schema that also accepts a single item, as shorthand for a list of one. */
-const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>
-  preprocessed(
-    (given) => (Array.isArray(given) ? given : [given]),
-    v.pipe(
-      v.array(item),
-      v.maxLength(most, () => t('has more than {most} items. Remove some', { most })),
-    ),
-  );
-
-const either = <const Word extends string>(one: Word, other: Word) =>
-  anyCase(v.picklist([one, other], () => t('must be {one} or {other}', { one, other })));
 
 /** Converts numbers and booleans to text, because YAML parses an unquoted `20` or `true` that was meant as a string. */
 const asText = (given: unknown): unknown =>
@@ -63,7 +51,7 @@ const cluster = v.strictObject({
 const AXIS_FIELDS = {
   label: v.optional(prose(80)),
   unit: v.optional(prose(20)),
-  scale: v.optional(either('linear', 'log'), 'linear'),
+  scale: v.optional(keyword('linear', 'log'), 'linear'),
 };
 
 const varied = preprocessed(
@@ -75,7 +63,7 @@ const varied = preprocessed(
       v.maxLength(COLUMNS_MAX, () => t('has more than {most} values', { most: COLUMNS_MAX })),
     ),
     ...AXIS_FIELDS,
-    names: v.nullish(listOf(prose(40), COLUMNS_MAX), null),
+    names: v.nullish(oneOrMore(prose(40), COLUMNS_MAX), null),
     apart: v.optional(v.boolean(), false),
   }),
 );
@@ -89,7 +77,7 @@ const step = v.strictObject({
   ...ACTING_FIELDS,
   id: v.optional(slug),
   draw: v.optional(v.record(bound, draw), {}),
-  late: v.optional(either('fail', 'measure'), 'fail'),
+  late: v.optional(keyword('fail', 'measure'), 'fail'),
   bind: bindings,
 });
 
@@ -98,7 +86,7 @@ const measure = preprocessed(
   v.strictObject({
     value: expression,
     ...AXIS_FIELDS,
-    summary: v.optional(either('median', 'share')),
+    summary: v.optional(keyword('median', 'share')),
     percent: v.optional(v.boolean(), false),
     range: v.nullish(
       v.strictTuple([number, number], () => t('must be two numbers, such as [0, 500]')),
@@ -121,7 +109,7 @@ const theoryPoint = v.strictTuple([variedValue, number], () =>
 const theory = v.strictObject({
   name: prose(80),
   source: v.nullish(words(300), null),
-  points: v.optional(listOf(theoryPoint, 200)),
+  points: v.optional(oneOrMore(theoryPoint, 200)),
   value: v.optional(expression),
   bind: bindings,
 });
@@ -129,7 +117,7 @@ const theory = v.strictObject({
 const remark = v.strictObject({
   when: v.optional(expression, 'true'),
   title: prose(100),
-  say: listOf(prose(500), 4),
+  say: oneOrMore(prose(500), 4),
 });
 
 const optionId = preprocessed(
@@ -145,7 +133,7 @@ const optionId = preprocessed(
 const ask = v.strictObject({
   question: prose(200),
   options: v.pipe(
-    listOf(v.strictObject({ id: optionId, text: prose(120) }), 5),
+    oneOrMore(v.strictObject({ id: optionId, text: prose(120) }), 5),
     v.minLength(2, () => t('needs at least two options')),
   ),
   answer: v.nullish(optionId, null),
@@ -174,15 +162,15 @@ export const FILE_SCHEMA = v.strictObject({
   ),
   seeds: integer(1, RUNS_MAX),
   script: v.pipe(
-    listOf(step, STEPS_MAX),
+    oneOrMore(step, STEPS_MAX),
     v.minLength(1, () => t('is empty. Add a step, such as - until: 2s')),
   ),
   measure: v.record(measureName, measure, () =>
     t("must give a name its expression, such as '{ time: now }'"),
   ),
-  theory: v.optional(listOf(theory, 4), []),
-  conclusion: v.optional(listOf(remark, 8), []),
-  note: v.optional(listOf(remark, 8), []),
+  theory: v.optional(oneOrMore(theory, 4), []),
+  conclusion: v.optional(oneOrMore(remark, 8), []),
+  note: v.optional(oneOrMore(remark, 8), []),
   ask: v.nullish(ask, null),
 });
 

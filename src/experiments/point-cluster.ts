@@ -7,7 +7,7 @@ import { sceneClusterProblem } from '../scenes/validate-scene.ts';
 import { clusterOf } from '../scenes/scene-run.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { ClusterTemplate, SweepPoint } from './experiment.ts';
-import { accepted, FieldError, refuseField } from './field-error.ts';
+import { accepted, FieldError, refuseField } from '../scenes/file-format.ts';
 import { evaluateWith, expand, fill } from './placeholders.ts';
 
 export function settingValue(text: string): number | boolean | null {

@@ -6,7 +6,7 @@ import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
 import type { FileFields } from './experiment-schema.ts';
 import type { Experiment, SweepPoint, Theory } from './experiment.ts';
-import { accepted, FieldError } from './field-error.ts';
+import { accepted, FieldError } from '../scenes/file-format.ts';
 import { evaluateWith } from './placeholders.ts';
 
 type TheoryFields = FileFields['theory'][number] & Pick<Theory, 'name' | 'source'>;

@@ -19,7 +19,7 @@ import type {
   ExperimentRemark,
   ExperimentStep,
 } from './experiment.ts';
-import { FieldError, refuseField } from './field-error.ts';
+import { FieldError, refuseField } from '../scenes/file-format.ts';
 import { RUN_SECONDS_MAX, runTooLongWords, secondsOf, seedsProblem } from './limits.ts';
 import { evaluateWith, expand, expressionsIn, PLACEHOLDER } from './placeholders.ts';
 import { clusterAt } from './point-cluster.ts';
@@ -54,9 +54,9 @@ function nodesIn({ cluster, points, script }: Experiment): string[] {
     } catch (error) {
       if (!(error instanceof FieldError)) throw error;
       throw new FieldError(
-        error.path,
-        t('With {point}: {problem}', { point: pointCode(point), problem: error.message }),
+        error.problem.path,
         error.message,
+        t('With {point}: {problem}', { point: pointCode(point), problem: error.message }),
       );
     }
   };

@@ -6,8 +6,10 @@ import { assignmentWith } from '../testing/fixtures/class.ts';
 import { markerOf } from '../testing/fixtures/graded.ts';
 import { withoutTask, withTask, withTaskIn, withTaskMoved } from './arrange-tasks.ts';
 import { assignmentBody, readAssignmentBody } from './assignment-link.ts';
-import { readAssignmentText, writeAssignmentText } from './assignment-text.ts';
-import { assignmentData, readAssignment, type Task } from './assignment.ts';
+import { readText } from '../scenes/format-text.ts';
+import { readData } from '../scenes/file-format.ts';
+import { writeAssignmentText } from './assignment-text.ts';
+import { assignmentFormat, assignmentData, type Task } from './assignment.ts';
 import { blocksOf } from './blocks.ts';
 
 const WEEK = assignmentWith(
@@ -57,7 +59,7 @@ test('any two edits leave an assignment that can be read again', () => {
       ...[1, 2, 3].map((block) => withTaskIn(tasks, task, block)),
     ]);
   const isReadable = (tasks: readonly Task[]): boolean =>
-    readAssignment(assignmentData({ ...WEEK, tasks }), library).ok;
+    readData(assignmentFormat(library), assignmentData({ ...WEEK, tasks })).ok;
   expect(
     edits(WEEK.tasks)
       .flatMap(edits)
@@ -68,7 +70,10 @@ test('any two edits leave an assignment that can be read again', () => {
 
 test('a file and a link keep the blocks, the revision and the option', () => {
   const whole = { ok: true, assignment: WEEK };
-  expect(readAssignmentText(writeAssignmentText(WEEK), library)).toEqual(whole);
+  expect(readText(assignmentFormat(library), writeAssignmentText(WEEK))).toEqual({
+    ...whole,
+    cuts: [],
+  });
   expect(readAssignmentBody(assignmentBody(WEEK), library)).toEqual(whole);
 });
 
@@ -82,7 +87,7 @@ test.each([
   ['  - { rule: read, block: 1 }', /Block 1 cannot follow block 2/],
 ])('“%s” is refused with its line', (line, words) => {
   const text = `format: loom-assignment/1\nid: a\ntitle: A\ntasks:\n  - { rule: vote, block: 2 }\n${line}\n`;
-  const read = readAssignmentText(text, library);
+  const read = readText(assignmentFormat(library), text);
   const reason = read.ok ? '' : read.reason;
   expect(reason).toMatch(words);
   expect(reason).toMatch(/line 6/i);

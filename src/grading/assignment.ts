@@ -7,8 +7,8 @@ import type { Experiment } from '../experiments/experiment.ts';
 import { mainText, type LocalizedText } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import { problemWords, type FieldPath } from '../lab/syntax/field-path.ts';
-import { readShape } from '../lab/syntax/schema-problem.ts';
+import { integer } from '../lab/commands/atoms.ts';
+import { SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
 import { series } from '../projections/state/format.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import {
@@ -20,13 +20,14 @@ import {
   unpackScene,
   withoutExplanations,
 } from '../scenes/for-students.ts';
-import { readScene } from '../scenes/scene-reader.ts';
-import { readSceneText, type SceneTextRead } from '../scenes/scene-yaml.ts';
-import { inLanguages } from '../scenes/field-schemas.ts';
+import { SCENE_FILE } from '../scenes/scene-reader.ts';
+import { readSceneText } from '../scenes/scene-yaml.ts';
+import { inLanguages, keyword, slug, text } from '../scenes/field-schemas.ts';
+import { readData, accepted, refuseField, type FileFormat } from '../scenes/file-format.ts';
 import { sceneTitle } from '../scenes/scene-words.ts';
-import { unlessCut } from '../scenes/yaml-text.ts';
+import { readTaskFile, unlessCut } from '../scenes/format-text.ts';
 import type { Puzzle } from '../puzzles/puzzle.ts';
-import { puzzleData, readPuzzle, readPuzzleText } from '../puzzles/read-puzzle.ts';
+import { PUZZLE_FILE, puzzleData } from '../puzzles/read-puzzle.ts';
 import { ASSIGNMENT_FORMAT } from '../lab/files/formats.ts';
 import { explainedByKind, SCENE_KINDS } from '../lab/files/wrong-kind.ts';
 import {
@@ -139,9 +140,7 @@ export interface Library {
 /** Returns the text of a teacher's file by name, or null if there is no such file. */
 export type OpenFile = (name: string) => string | null;
 
-export type AssignmentRead = Read<{ readonly assignment: Assignment }> & {
-  readonly path?: FieldPath;
-};
+export type AssignmentRead = Read<{ readonly assignment: Assignment }>;
 
 /** Returns a task's unique key. It includes the kind, because a lesson and a rule exercise may have the same id. */
 export const keyOf = ({ kind, id }: Pick<Task, 'kind' | 'id'>): string => `${kind}:${id}`;
@@ -237,35 +236,11 @@ export const fileNameOf = ({ id, title }: Assignment): string =>
     .replace(/^(.{50}).+/u, '$1')
     .replace(/-$/, '') ?? id;
 
-const text = (longest: number) =>
-  v.pipe(
-    v.string(() => t('must be text. Put it in quotes')),
-    v.trim(),
-    v.nonEmpty(() => t('is empty. Fill it in or remove it')),
-    v.maxLength(longest, () => t('is longer than {longest} characters', { longest })),
-  );
-
-function either<const Word extends string>(...words: [Word, Word]) {
-  const message = () => t('must be {one} or {other}', { one: words[0], other: words[1] });
-  return v.pipe(v.string(message), v.toLowerCase(), v.picklist(words, message));
-}
-
-function wholeNumberUpTo(
-  most: number,
-  message = () => t('must be a whole number from 1 to {most}, such as 2', { most }),
-) {
-  return v.pipe(
-    v.number(message),
-    v.integer(message),
-    v.minValue(1, message),
-    v.maxValue(most, message),
-  );
-}
+const trimmedWords = (longest: number) => inLanguages(v.pipe(v.string(), v.trim(), text(longest)));
 
 const notAPercentage = () => t('must be a whole number from 1 to 100, such as 70');
 const notPoints = (): string =>
   t('must be a number above 0 and at most {most}, such as 3', { most: POINTS_MAX });
-const notAnId = () => t('must be a name of lowercase letters, digits and hyphens, such as week-3');
 
 /** A built-in name, a file name or an inline task. The parser for the task's kind validates it. */
 const content = v.optional(v.nonNullable(v.unknown()));
@@ -277,22 +252,22 @@ const TaskSchema = v.strictObject(
     rule: content,
     experiment: content,
     puzzle: content,
-    seed: v.optional(either('name', 'fixed')),
-    answers: v.optional(either('shown', 'hidden')),
+    seed: v.optional(keyword('name', 'fixed')),
+    answers: v.optional(keyword('shown', 'hidden')),
     points: v.optional(v.pipe(v.number(notPoints), v.check(isPoints, notPoints))),
-    block: v.optional(wholeNumberUpTo(BLOCK_MAX)),
+    block: v.optional(integer(1, BLOCK_MAX)),
   },
   () => t('must name its kind, as in challenge: stop-writes'),
 );
 
 export const AssignmentSchema = v.strictObject({
   format: v.literal(ASSIGNMENT_FORMAT),
-  id: v.pipe(v.string(notAnId), v.regex(/^[a-z][a-z0-9-]{0,39}$/, notAnId)),
-  revision: v.optional(wholeNumberUpTo(REVISION_MAX), 1),
-  title: inLanguages(text(80)),
-  about: v.nullish(inLanguages(text(600)), null),
-  pass: v.nullish(wholeNumberUpTo(100, notAPercentage), null),
-  predictions: v.optional(either('made', 'right')),
+  id: slug,
+  revision: v.optional(integer(1, REVISION_MAX), 1),
+  title: trimmedWords(80),
+  about: v.nullish(trimmedWords(600), null),
+  pass: v.nullish(integer(1, 100, notAPercentage), null),
+  predictions: v.optional(keyword('made', 'right')),
   tasks: v.pipe(
     v.array(TaskSchema, () => t('must be a list, with lines such as - challenge: stop-writes')),
     v.minLength(1, () => t('is empty. Add a line such as - challenge: stop-writes')),
@@ -302,53 +277,56 @@ export const AssignmentSchema = v.strictObject({
   ),
 });
 
-/** Parses an assignment. Invalid input gives an error result with its location and a suggested fix, never an exception. */
-export function readAssignment(
-  data: unknown,
+type AssignmentFields = v.InferOutput<typeof AssignmentSchema>;
+
+export const ASSIGNMENT_MARK = '#a=';
+
+/** Declares an assignment's file, whose tasks may name what is in `library` or the files that `open` finds. */
+export const assignmentFormat = (
   library: Library,
   open: OpenFile = () => null,
-): AssignmentRead {
-  const refuseAt = (path: FieldPath, message: string) => ({
-    ...refuse(problemWords({ path, message }, data)),
-    path,
+): FileFormat<AssignmentFields, { readonly assignment: Assignment }> => ({
+  kind: 'assignment',
+  names: [ASSIGNMENT_FORMAT],
+  mark: ASSIGNMENT_MARK,
+  notThisKind: (format) =>
+    t('This is not an assignment. An assignment begins with format: {format}', { format }),
+  yaml: {
+    lengthMax: SCENE_BYTES_MAX,
+    aliasesMax: 0,
+    // Tolerate text truncated by an unquoted YAML `#` in inline lessons and challenges, which may already have been graded
+    // that way. Reject it in the title and description, and anywhere in a file with a custom experiment or puzzle.
+    refusesCut: ({ assignment: { tasks } }, line) =>
+      /^(?:title|about)\s*:.*#\S/.test(line) ||
+      tasks.some((task) => (task.kind === 'experiment' || task.kind === 'puzzle') && task.isOwn),
+  },
+  schema: AssignmentSchema,
+  build({ id, revision, title, about, pass, predictions, tasks: written }) {
+    const tasks: Task[] = [];
+    for (const [i, given] of written.entries()) {
+      const { task } = accepted(['tasks', i], readTask(given, library, open));
+      refuseField(['tasks', i], orderProblem(task, tasks));
+      tasks.push(task);
+    }
+    const options = {
+      ...(revision > 1 && { revision }),
+      ...(predictions === 'made' && { predictions }),
+    };
+    return { assignment: { id, title, about, pass, ...options, tasks } };
+  },
+});
+
+/** Returns why the task cannot follow the `earlier` ones, or null if it can. */
+function orderProblem(task: Task, earlier: readonly Task[]): string | null {
+  if (earlier.some((other) => keyOf(other) === keyOf(task)))
+    return t('{task} is in this assignment twice. Remove one.', { task: task.id });
+  const before = earlier.findLast(({ block }) => block !== undefined)?.block ?? 1;
+  const { block = before } = task;
+  if (block >= before) return null;
+  return t('Block {block} cannot follow block {before}. Move this task up, or change its block.', {
+    block,
+    before,
   });
-  const format = (data as { readonly format?: unknown } | null)?.format;
-  if (format !== ASSIGNMENT_FORMAT)
-    return refuse(
-      typeof format === 'string' && /^loom-assignment\/\d+$/.test(format)
-        ? t('A newer version of Loom made this assignment. Open it with that version.')
-        : t('This is not an assignment. An assignment begins with format: {format}', {
-            format: ASSIGNMENT_FORMAT,
-          }),
-    );
-  const checked = readShape(AssignmentSchema, data);
-  if (!checked.ok) return refuseAt(checked.problem.path, checked.problem.message);
-  const { id, revision, title, about, pass, predictions } = checked.value;
-  const tasks: Task[] = [];
-  for (const [i, given] of checked.value.tasks.entries()) {
-    const read = readTask(given, library, open);
-    if (!read.ok) return refuseAt(['tasks', i], read.reason);
-    if (tasks.some((task) => keyOf(task) === keyOf(read.task)))
-      return refuseAt(
-        ['tasks', i],
-        t('{task} is in this assignment twice. Remove one.', { task: read.task.id }),
-      );
-    const before = tasks.findLast(({ block }) => block !== undefined)?.block ?? 1;
-    if (given.block !== undefined && given.block < before)
-      return refuseAt(
-        ['tasks', i],
-        t('Block {block} cannot follow block {before}. Move this task up, or change its block.', {
-          block: given.block,
-          before,
-        }),
-      );
-    tasks.push(read.task);
-  }
-  const options = {
-    ...(revision > 1 && { revision }),
-    ...(predictions === 'made' && { predictions }),
-  };
-  return { ok: true, assignment: { id, title, about, pass, ...options, tasks } };
 }
 
 type TaskRead = Read<{ readonly task: Task }>;
@@ -440,50 +418,29 @@ function readPuzzleTask(source: unknown, { puzzles }: Library, open: OpenFile): 
 
 /** Parses a teacher's own puzzle from a file's text or its parsed contents. */
 export function readCustomPuzzle(given: unknown): TaskRead {
-  const read = typeof given === 'string' ? unlessCut(readPuzzleText(given)) : readPuzzle(given);
+  const read = readTaskFile(PUZZLE_FILE, given);
   return read.ok ? { ok: true, task: puzzleTask(read.puzzle, true) } : read;
 }
 
 function readSceneTask(source: unknown, library: Library, open: OpenFile): TaskRead {
-  const builtIn =
-    typeof source === 'string' ? library.revisions(source.toLowerCase()).at(-1) : null;
-  const read = builtIn
-    ? ({ ok: true, scene: builtIn } as const)
-    : readCustomScene(source, library, open);
-  if (!read.ok) return read;
-  const { scene } = read;
-  return { ok: true, task: builtIn ? builtInTask(scene, library) : sceneTask(scene, true) };
-}
-
-function readCustomScene(
-  source: unknown,
-  library: Library,
-  open: OpenFile,
-): Read<{ readonly scene: Scene }> {
-  if (typeof source !== 'string') {
-    const data = unpackScene(source);
-    const read = readScene(data);
-    return read.ok ? read : refuse(problemWords(read.problem, data));
-  }
-  const name = source.slice(0, 200);
-  const file = open(source);
-  const read: SceneTextRead | null =
-    file === null ? null : explainedByKind(file, SCENE_KINDS, readSceneText(file));
-  const [cut] = read?.cuts ?? [];
-  if (cut !== undefined)
-    return refuse(
-      t('{file}, line {line}: {reason}', { file: name, line: cut.line, reason: cut.message }),
-    );
-  if (read !== null)
-    return read.ok ? read : refuse(t('{file}: {reason}', { file: name, reason: read.reason }));
-  const meant = closestWord(name, library.sceneIds) ?? idOfTitle(name, library);
-  return refuse(
-    meant === null
+  const builtIn = typeof source === 'string' ? library.revisions(builtInName(source)).at(-1) : null;
+  if (builtIn) return { ok: true, task: builtInTask(builtIn, library) };
+  return readCustomTask(source, open, readCustomScene, (name) => {
+    const meant = closestWord(name, library.sceneIds) ?? idOfTitle(name, library);
+    return meant === null
       ? t('There is no built-in scene or file {name}. Put its file with the assignment’s.', {
           name,
         })
-      : t('There is no built-in scene or file {name}. Did you mean {meant}?', { name, meant }),
-  );
+      : t('There is no built-in scene or file {name}. Did you mean {meant}?', { name, meant });
+  });
+}
+
+function readCustomScene(given: unknown): TaskRead {
+  const read =
+    typeof given === 'string'
+      ? unlessCut(explainedByKind(given, SCENE_KINDS, readSceneText(given)))
+      : readData(SCENE_FILE, unpackScene(given));
+  return read.ok ? { ok: true, task: sceneTask(read.scene, true) } : read;
 }
 
 /** Finds a scene's id by its title, because teachers may write the title that the page shows instead of the id. */
@@ -494,7 +451,7 @@ function idOfTitle(title: string, library: Library): string | null {
   return library.sceneIds.find(hasTitle) ?? null;
 }
 
-/** Serializes an assignment for `readAssignment`. Custom tasks are embedded, so no other file is needed. */
+/** Serializes an assignment as the data of its file. Custom tasks are embedded, so no other file is needed. */
 export function assignmentData(assignment: Assignment): { readonly tasks: readonly object[] } {
   const { id, revision, title, about, pass, predictions, tasks } = assignment;
   const head = { format: ASSIGNMENT_FORMAT, id, ...(revision && { revision }), title, about, pass };

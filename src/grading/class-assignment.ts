@@ -3,8 +3,9 @@
 
 import { refuse } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
-import { ASSIGNMENT_MARK, readAssignmentBody } from './assignment-link.ts';
+import { readAssignmentBody } from './assignment-link.ts';
 import {
+  ASSIGNMENT_MARK,
   assignmentTitle,
   withheldProblem,
   type AssignmentRead,

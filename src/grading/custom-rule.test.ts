@@ -5,8 +5,9 @@ import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { readBody } from '../lab/recording/link-body.ts';
 import { readAssignmentBody, writeAssignmentLink } from './assignment-link.ts';
-import { readAssignmentText, writeAssignmentText } from './assignment-text.ts';
-import { withheldProblem, type Library, type RuleTask } from './assignment.ts';
+import { readText } from '../scenes/format-text.ts';
+import { writeAssignmentText } from './assignment-text.ts';
+import { assignmentFormat, withheldProblem, type Library, type RuleTask } from './assignment.ts';
 import { compareOnCases, mistakeAt, compileExerciseRule } from '../exercises/cases.ts';
 import { checkTask } from './task-judges.ts';
 import { exerciseOfTask, exerciseFileOf, readCustomRule } from './custom-rule.ts';
@@ -39,10 +40,9 @@ const library: Library = {
   experiment: () => null,
 };
 const readWith = (file: string | null) =>
-  readAssignmentText(
+  readText(
+    assignmentFormat(library, () => file),
     'format: loom-assignment/1\nid: a\ntitle: A\ntasks:\n  - rule: mine.yaml',
-    library,
-    () => file,
   );
 
 function copiesOf(file: string) {
@@ -66,9 +66,10 @@ test('the link omits the teacher’s expressions, and the teacher’s file round
     false,
     true,
   ]);
-  expect(readAssignmentText(writeAssignmentText(teachers), library)).toEqual({
+  expect(readText(assignmentFormat(library), writeAssignmentText(teachers))).toEqual({
     ok: true,
     assignment: teachers,
+    cuts: [],
   });
 });
 

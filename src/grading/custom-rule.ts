@@ -7,14 +7,14 @@ import { inLanguage } from '../language/authored.ts';
 import { inEnglish } from '../language/translate.ts';
 import type { Read } from '../lab/recording/recording-format.ts';
 import type { RuleTask, Task } from './assignment.ts';
-import { unlessCut } from '../scenes/yaml-text.ts';
+import { readTaskFile } from '../scenes/format-text.ts';
 import { sceneTitle } from '../scenes/scene-words.ts';
 import { compileExerciseRule } from '../exercises/cases.ts';
 import { findExercise } from '../exercises/catalog.ts';
+import { readData } from '../scenes/file-format.ts';
 import {
+  EXERCISE_FILE,
   exerciseIn,
-  readExercise,
-  readExerciseText,
   writtenAbout,
   type ExerciseFile,
 } from '../exercises/exercise-file.ts';
@@ -26,7 +26,7 @@ import type { RuleSubmission } from './work.ts';
 
 /** Reads a custom rule exercise from a file's text or its parsed contents. */
 export function readCustomRule(given: unknown): Read<{ readonly task: RuleTask }> {
-  const read = typeof given === 'string' ? unlessCut(readExerciseText(given)) : readExercise(given);
+  const read = readTaskFile(EXERCISE_FILE, given);
   return read.ok ? { ok: true, task: ruleTask(read) } : read;
 }
 
@@ -88,7 +88,7 @@ function outcomesOf(exercise: Exercise, hasMistakes: boolean): CaseOutcomes {
 
 /** Parses an exercise that was already validated as part of an assignment. */
 export function exerciseFileOf(data: unknown): ExerciseFile {
-  const read = readExercise(data);
+  const read = readData(EXERCISE_FILE, data);
   if (!read.ok) throw new Error(read.reason);
   return read;
 }

@@ -4,8 +4,13 @@ import { digestOf } from '../base/hash.ts';
 import { t } from '../language/translate.ts';
 import { REPLACEMENT } from '../lab/files/decode.ts';
 import { fileKindOf } from '../lab/files/file-kind.ts';
-import { ASSIGNMENT_MARK } from './assignment-link.ts';
-import { revisionNumber, revisionsOf, type Assignment, type Library } from './assignment.ts';
+import {
+  ASSIGNMENT_MARK,
+  revisionNumber,
+  revisionsOf,
+  type Assignment,
+  type Library,
+} from './assignment.ts';
 import type { GradedWork, SubmissionProblem } from './diagnosis.ts';
 import type { Submitter, Submission } from './files/collect.ts';
 import { readFailure, type SubmissionRead } from './files/read-failure.ts';

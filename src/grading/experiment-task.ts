@@ -1,10 +1,12 @@
 // Reads an experiment as an assignment task, and creates the students' copy of it.
 
-import { experimentFieldsOf, readExperiment, reworded } from '../experiments/experiment-file.ts';
-import { readExperimentText } from '../experiments/experiment-text.ts';
+import * as v from 'valibot';
+import { EXPERIMENT_FILE, reworded } from '../experiments/experiment-file.ts';
+import { FILE_SCHEMA } from '../experiments/experiment-schema.ts';
 import type { ExperimentQuestion, Experiment } from '../experiments/experiment.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
+import { readTaskFile } from '../scenes/format-text.ts';
 
 export type AskingExperiment = Experiment & { readonly ask: ExperimentQuestion };
 
@@ -43,7 +45,7 @@ export function experimentTask(experiment: Experiment, isOwn: boolean): TaskRead
 
 /** Reads a custom experiment from a file's text or its parsed contents. */
 export function readCustomExperiment(given: unknown): TaskRead {
-  const read = typeof given === 'string' ? readExperimentText(given) : readExperiment(given);
+  const read = readTaskFile(EXPERIMENT_FILE, given);
   return read.ok ? experimentTask(read.experiment, true) : read;
 }
 
@@ -62,7 +64,7 @@ export function experimentForStudents(task: ExperimentTask, keepsAnswer: boolean
   if (task.answers === 'shown') return task;
   const { experiment } = task;
   const { conclusion: _conclusion, note: _note, ...fields } = experiment.file;
-  const { ask } = experimentFieldsOf(experiment.file);
+  const { ask } = v.parse(FILE_SCHEMA, experiment.file);
   const file = { ...fields, ask: keepsAnswer ? ask : { ...ask, answer: null } };
   return { ...task, experiment: reworded({ file }) as AskingExperiment };
 }

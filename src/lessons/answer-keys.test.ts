@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
-import { readAssignment, type Library } from '../grading/assignment.ts';
+import { readData } from '../scenes/file-format.ts';
+import { assignmentFormat, type Library } from '../grading/assignment.ts';
 import { scoreIn } from '../grading/gradebook.ts';
 import { lessonRevisionOf, withAnswers } from '../grading/lesson-revision.ts';
 import { emptySheet, packSheet, unpackSheet, withWork } from '../grading/score-sheet.ts';
@@ -38,7 +39,12 @@ test('the answer key of every released lesson revision is unchanged', () => {
 });
 
 const assigned = (lesson: string, library: Library = LIBRARY) =>
-  readAssignment({ format: ASSIGNMENT_FORMAT, id: 'a', title: 'A', tasks: [{ lesson }] }, library);
+  readData(assignmentFormat(library), {
+    format: ASSIGNMENT_FORMAT,
+    id: 'a',
+    title: 'A',
+    tasks: [{ lesson }],
+  });
 
 test('every previously assignable lesson is still assignable', () => {
   for (const [lesson] of KEY_ROWS)

@@ -3,7 +3,9 @@
 import { expect, test } from 'vitest';
 import { builtInExercises } from '../exercises/catalog.ts';
 import { writeAssignmentLink } from '../grading/assignment-link.ts';
-import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
+import { assignmentFormat } from '../grading/assignment.ts';
+import { readText } from '../scenes/format-text.ts';
+import { writeAssignmentText } from '../grading/assignment-text.ts';
 import { inScrambled } from '../testing/scrambled-language.ts';
 import { LIBRARY } from './library.ts';
 
@@ -12,7 +14,10 @@ function storedData(name: string, rule: string, answer: string) {
   const own = `format: loom-rule/1\nname: mine\ntitle: Mine\nrule: ${rule}\nanswer: "${answer}"`;
   const tasks = `  - rule: ${name}\n  - rule: mine.yaml`;
   const text = `format: loom-assignment/1\nid: a\ntitle: A\ntasks:\n${tasks}`;
-  const read = readAssignmentText(text, LIBRARY, () => own);
+  const read = readText(
+    assignmentFormat(LIBRARY, () => own),
+    text,
+  );
   if (!read.ok) throw new Error(read.reason);
   const { assignment } = read;
   return {

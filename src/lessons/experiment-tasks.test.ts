@@ -5,8 +5,10 @@ import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { writeExperimentText } from '../experiments/experiment-text.ts';
 import { assignmentBody, readAssignmentBody } from '../grading/assignment-link.ts';
-import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
+import { readText } from '../scenes/format-text.ts';
+import { writeAssignmentText } from '../grading/assignment-text.ts';
 import {
+  assignmentFormat,
   studentsCopy,
   withheldProblem,
   type Assignment,
@@ -39,7 +41,10 @@ function unwrap(read: AssignmentRead): Assignment {
 /** Parses an assignment with this one experiment. `mine` is the content of a neighboring file, `mine.yaml`. */
 function parseWith(experiment: string, mine = ''): AssignmentRead {
   const text = `format: loom-assignment/1\nid: week-1\ntitle: Week 1\ntasks:\n  - experiment: ${experiment}`;
-  return readAssignmentText(text, LIBRARY, (name) => (name === 'mine.yaml' ? mine : null));
+  return readText(
+    assignmentFormat(LIBRARY, (name) => (name === 'mine.yaml' ? mine : null)),
+    text,
+  );
 }
 
 const textWith = (changes: object): string =>
@@ -72,7 +77,7 @@ test('a teacher’s file is embedded in the assignment, which round-trips', () =
     { experiment: CUSTOM_EXPERIMENT, answers: 'shown' },
   ]);
   expect(writeAssignmentText(both)).toContain('- experiment: replicas\n');
-  expect(unwrap(readAssignmentText(writeAssignmentText(both), LIBRARY))).toEqual(both);
+  expect(unwrap(readText(assignmentFormat(LIBRARY), writeAssignmentText(both)))).toEqual(both);
   expect(studentsCopy(both)).toEqual(both);
 });
 
@@ -90,7 +95,7 @@ test('other mistakes are reported with their position', async () => {
     /mine\.yaml: Line .*quotes/,
   );
   const cut = writeAssignmentText(week).replace("leader('r1') != null", "! leader('r1')");
-  expect(reasonOf(readAssignmentText(cut, LIBRARY))).toMatch(/^Line \d+.*quotes/);
+  expect(reasonOf(readText(assignmentFormat(LIBRARY), cut))).toMatch(/^Line \d+.*quotes/);
   const script = [{ until: '1ms', expect: '$stores == 1' }, ...CUSTOM_EXPERIMENT.script];
   const failing = unwrap(parseWith('mine.yaml', textWith({ script })));
   expect(await checkTask(week, taskOf(failing))).toEqual([

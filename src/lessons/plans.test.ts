@@ -2,7 +2,8 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { must } from '../base/assert.ts';
-import { assignmentData, readAssignment, type Assignment } from '../grading/assignment.ts';
+import { readData } from '../scenes/file-format.ts';
+import { assignmentFormat, assignmentData, type Assignment } from '../grading/assignment.ts';
 import { blocksOf } from '../grading/blocks.ts';
 import { mainText } from '../language/authored.ts';
 import { LIBRARY } from './library.ts';
@@ -22,7 +23,10 @@ test.each(MEETINGS)(
   'the assignment for $id round-trips, and its id does not shadow a scene',
   (meeting) => {
     const assignment = assignmentOf(meeting);
-    expect(readAssignment(assignmentData(assignment), LIBRARY)).toEqual({ ok: true, assignment });
+    expect(readData(assignmentFormat(LIBRARY), assignmentData(assignment))).toEqual({
+      ok: true,
+      assignment,
+    });
     expect(LIBRARY.sceneIds).not.toContain(meeting.id);
   },
 );

@@ -3,8 +3,9 @@
 
 import { expect, test, vi } from 'vitest';
 import { assignmentFragment, readAssignmentBody } from '../grading/assignment-link.ts';
-import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
-import type { AssignmentRead, PuzzleTask } from '../grading/assignment.ts';
+import { readText } from '../scenes/format-text.ts';
+import { writeAssignmentText } from '../grading/assignment-text.ts';
+import { assignmentFormat, type AssignmentRead, type PuzzleTask } from '../grading/assignment.ts';
 import { readTable } from '../grading/files/table.ts';
 import { judgesOf } from '../grading/task-judges.ts';
 import { WorkGrader } from '../grading/work-grader.ts';
@@ -28,7 +29,10 @@ const KEY = 'puzzle:likes';
 /** Parses an assignment with this one puzzle. `mine` is the content of a neighboring file, `mine.yaml`. */
 function parseWith(puzzle: string, mine = JSON.stringify(CUSTOM_PUZZLE)): AssignmentRead {
   const text = `format: loom-assignment/1\nid: week-1\ntitle: Week 1\ntasks:\n  - puzzle: ${puzzle}`;
-  return readAssignmentText(text, LIBRARY, (name) => (name === 'mine.yaml' ? mine : null));
+  return readText(
+    assignmentFormat(LIBRARY, (name) => (name === 'mine.yaml' ? mine : null)),
+    text,
+  );
 }
 
 function taskIn(read: AssignmentRead): PuzzleTask {
@@ -54,7 +58,9 @@ function gradeClass(works: Readonly<Record<string, object>>): ReturnType<typeof 
 test('a puzzle can be built in, in a file or inline, and errors report their position', () => {
   expect(taskIn(parseWith('Last-Seat'))).toMatchObject({ id: 'last-seat', isOwn: false });
   expect(taskIn(parseWith('mine.yaml'))).toEqual(week.tasks[0]);
-  expect(taskIn(readAssignmentText(writeAssignmentText(week), LIBRARY))).toEqual(week.tasks[0]);
+  expect(taskIn(readText(assignmentFormat(LIBRARY), writeAssignmentText(week)))).toEqual(
+    week.tasks[0],
+  );
   expect(reasonOf(parseWith('last-sat'))).toMatch(/no built-in puzzle or file last-sat.*last-seat/);
   expect(reasonOf(parseWith('mine.yaml', JSON.stringify({ ...CUSTOM_PUZZLE, mode: 'x' })))).toMatch(
     /mine\.yaml: .*mode.*must be one of/,

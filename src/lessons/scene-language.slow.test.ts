@@ -6,7 +6,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { goldenDifference, goldenOf, type Golden } from '../scenes/golden.ts';
 import { playScene } from '../scenes/play-scene.ts';
-import { readScene } from '../scenes/scene-reader.ts';
+import { SCENE_FILE } from '../scenes/scene-reader.ts';
+import { readData } from '../scenes/file-format.ts';
 import { inScrambled } from '../testing/scrambled-language.ts';
 import { SCRIPTED } from './catalogue.ts';
 
@@ -18,7 +19,7 @@ test.each(SCRIPTED.map((source) => [source.id, source] as const))(
   '%s plays identically in another language',
   async (id, source) => {
     const played = await inScrambled(async () => {
-      const read = readScene(source);
+      const read = readData(SCENE_FILE, source);
       if (!read.ok) throw new Error(`${id} cannot be read`);
       return playScene(read.scene);
     });

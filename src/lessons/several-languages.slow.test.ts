@@ -7,15 +7,17 @@ import { exerciseIn } from '../exercises/exercise-file.ts';
 import { checkExperiment } from '../experiments/check-experiment.ts';
 import { experimentSvg } from '../experiments/chart/experiment-svg.ts';
 import { experimentCsv } from '../experiments/csv.ts';
-import { readExperiment, reworded } from '../experiments/experiment-file.ts';
+import { readText } from '../scenes/format-text.ts';
+import { readData } from '../scenes/file-format.ts';
+import { EXPERIMENT_FILE, reworded } from '../experiments/experiment-file.ts';
 import type { Experiment } from '../experiments/experiment.ts';
 import { THIS_THREAD } from '../experiments/jobs.ts';
 import { runExperiment } from '../experiments/run-experiment.ts';
 import { applySetup } from '../experiments/setup/apply-setup.ts';
 import { setupOf } from '../experiments/setup/setup.ts';
 import { assignmentBody, readAssignmentBody } from '../grading/assignment-link.ts';
-import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
-import { fileNameOf, studentsCopy } from '../grading/assignment.ts';
+import { writeAssignmentText } from '../grading/assignment-text.ts';
+import { assignmentFormat, fileNameOf, studentsCopy } from '../grading/assignment.ts';
 import { lessonRevisionOf } from '../grading/lesson-revision.ts';
 import { exerciseOfTask, exerciseFileOf, ruleTask, taskTitle } from '../grading/custom-rule.ts';
 import { gradebookCsv, resultsCsv } from '../grading/tables.ts';
@@ -26,7 +28,7 @@ import { ENGLISH, setLanguage, type Language } from '../language/translate.ts';
 import { forStudents } from '../scenes/for-students.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { readSceneLink, sceneFragment } from '../scenes/scene-link.ts';
-import { readScene, writeScene } from '../scenes/scene-reader.ts';
+import { SCENE_FILE, writeScene } from '../scenes/scene-reader.ts';
 import { readSceneText, writeSceneText } from '../scenes/scene-yaml.ts';
 import { translationProblems } from '../scenes/scene-translations.ts';
 import { sceneText, sceneTitle, stepWords } from '../scenes/scene-words.ts';
@@ -148,7 +150,7 @@ describe('a localized text', () => {
   test.each([{}, { english: 'a' }, { en: 'a', english: 'b' }, { en: 'a', zh: '' }, { zh: 1 }])(
     'cannot be %j',
     (say) => {
-      expect(readScene(lessonWith(say)).ok).toBe(false);
+      expect(readData(SCENE_FILE, lessonWith(say)).ok).toBe(false);
     },
   );
 });
@@ -210,7 +212,10 @@ describe('an experiment', () => {
   });
 
   test.each(EXPERIMENT_SOURCES)('$id passes the same checks as a teacher’s file', (source) => {
-    expect(readExperiment(source)).toEqual({ ok: true, experiment: builtInExperiment(source.id) });
+    expect(readData(EXPERIMENT_FILE, source)).toEqual({
+      ok: true,
+      experiment: builtInExperiment(source.id),
+    });
   });
 
   test('keeps the translations of fields that “Change the setup” left alone', async () => {
@@ -246,7 +251,10 @@ describe('an assignment', () => {
 
   test('keeps every language in its file and its link', () => {
     const read = { ok: true, assignment: week };
-    expect(readAssignmentText(writeAssignmentText(week), LIBRARY)).toEqual(read);
+    expect(readText(assignmentFormat(LIBRARY), writeAssignmentText(week))).toEqual({
+      ...read,
+      cuts: [],
+    });
     expect(readAssignmentBody(assignmentBody(week), LIBRARY)).toEqual(read);
   });
 

@@ -1,8 +1,9 @@
 // Tests that a mistake in a teacher's YAML is never silently misread, and that its error message names the real cause.
 
 import { expect, test } from 'vitest';
-import { readExperimentText } from '../experiments/experiment-text.ts';
-import { readAssignmentText } from '../grading/assignment-text.ts';
+import { assignmentFormat } from '../grading/assignment.ts';
+import { EXPERIMENT_FILE } from '../experiments/experiment-file.ts';
+import { readText } from '../scenes/format-text.ts';
 import { readSceneText } from '../scenes/scene-yaml.ts';
 import { LIBRARY } from './library.ts';
 
@@ -64,7 +65,7 @@ test.each([
   ['[0,5, 1,2]', '0,5'],
   ['[1,000]', '1,000'],
 ])('a comma inside a number in %s does not split it into two values', (values, number) => {
-  expect(reasonOf(readExperimentText(experiment(values)))).toContain(
+  expect(reasonOf(readText(EXPERIMENT_FILE, experiment(values)))).toContain(
     `Line 7: \`${number}\` is read as two numbers`,
   );
 });
@@ -72,7 +73,7 @@ test.each([
 test.each(['[1,2,3]', '[0,100,200]', '[1, 2.5, 1500]', '[1,2,3,\n    4,5,6]'])(
   'the list %j is parsed as written',
   (values) => {
-    const read = readExperimentText(experiment(values));
+    const read = readText(EXPERIMENT_FILE, experiment(values));
     expect(read.ok && read.experiment.file.vary).toEqual({ $n: JSON.parse(values) });
   },
 );
@@ -80,14 +81,14 @@ test.each(['[1,2,3]', '[0,100,200]', '[1, 2.5, 1500]', '[1,2,3,\n    4,5,6]'])(
 test.each(['lesson', 'challenge', 'rule', 'experiment'])(
   'an empty %s is reported as empty',
   (kind) => {
-    expect(reasonOf(readAssignmentText(assignment(`${kind}:`), LIBRARY))).toContain(
+    expect(reasonOf(readText(assignmentFormat(LIBRARY), assignment(`${kind}:`)))).toContain(
       `tasks[0].${kind}: is empty. Fill it in.`,
     );
   },
 );
 
 test('the error for a task named by its title suggests its id', () => {
-  expect(reasonOf(readAssignmentText(assignment('lesson: Who can be elected'), LIBRARY))).toContain(
-    'Did you mean who-can-win?',
-  );
+  expect(
+    reasonOf(readText(assignmentFormat(LIBRARY), assignment('lesson: Who can be elected'))),
+  ).toContain('Did you mean who-can-win?');
 });

@@ -3,8 +3,9 @@
 import { must } from '../base/assert.ts';
 import { experimentSvg } from '../experiments/chart/experiment-svg.ts';
 import { cellsOf, csvColumnsOf, experimentCsv } from '../experiments/csv.ts';
-import { readExperiment, withSeeds } from '../experiments/experiment-file.ts';
-import { readExperimentText } from '../experiments/experiment-text.ts';
+import { readText } from '../scenes/format-text.ts';
+import { readData } from '../scenes/file-format.ts';
+import { EXPERIMENT_FILE, withSeeds } from '../experiments/experiment-file.ts';
 import type { Experiment, MeasuredRun, ExperimentRun } from '../experiments/experiment.ts';
 import { THIS_THREAD } from '../experiments/jobs.ts';
 import { recordRun } from '../experiments/play-run.ts';
@@ -72,8 +73,8 @@ function experimentOrThrow(read: Read<{ readonly experiment: Experiment }>): Exp
 }
 
 function experimentFrom(source: string | object): Experiment {
-  if (typeof source !== 'string') return experimentOrThrow(readExperiment(source));
-  if (/[\n{]/.test(source)) return experimentOrThrow(readExperimentText(source));
+  if (typeof source !== 'string') return experimentOrThrow(readData(EXPERIMENT_FILE, source));
+  if (/[\n{]/.test(source)) return experimentOrThrow(readText(EXPERIMENT_FILE, source));
   const builtIn = builtInExperiment(source);
   if (builtIn !== null) return builtIn;
   throw new TypeError(

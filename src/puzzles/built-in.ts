@@ -5,14 +5,15 @@ import type { LocalizedText } from '../language/authored.ts';
 import { PUZZLE_FORMAT } from '../lab/files/formats.ts';
 import { PUZZLE_FILES } from './built-in-files.ts';
 import { type Puzzle } from './puzzle.ts';
-import { readPuzzle } from './read-puzzle.ts';
+import { PUZZLE_FILE } from './read-puzzle.ts';
+import { readData } from '../scenes/file-format.ts';
 
 /** Pins the engine version, so that a newer engine cannot change the grade of a student's submission. */
 const EDITION = 6;
 
 /** Sorted from easiest to hardest. */
 export const PUZZLES: readonly Puzzle[] = PUZZLE_FILES.map((file) => {
-  const read = readPuzzle({ format: PUZZLE_FORMAT, edition: EDITION, ...file });
+  const read = readData(PUZZLE_FILE, { format: PUZZLE_FORMAT, edition: EDITION, ...file });
   assert(read.ok, 'a built-in puzzle can be read');
   return read.puzzle;
 });

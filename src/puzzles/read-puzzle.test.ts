@@ -5,9 +5,11 @@ import { CUSTOM_PUZZLE, puzzleWith } from '../testing/fixtures/custom-puzzle.ts'
 import { fileKindOf } from '../lab/files/file-kind.ts';
 import { PUZZLES } from './built-in.ts';
 import { listFixes } from './fixes.ts';
-import { puzzleFragment, readPuzzleLink } from './puzzle-link.ts';
+import { readFileLink } from '../scenes/format-link.ts';
+import { readText } from '../scenes/format-text.ts';
+import { readData } from '../scenes/file-format.ts';
 import { fixWords } from './puzzle-words.ts';
-import { readPuzzle, readPuzzleText, writePuzzleText } from './read-puzzle.ts';
+import { puzzleFragment, PUZZLE_FILE, writePuzzleText } from './read-puzzle.ts';
 import { readFix, readOrder } from './typed-answer.ts';
 
 const ANY_CHANGE = { modes: ['optimistic'], locks: true, moves: true };
@@ -17,13 +19,13 @@ test.each([...PUZZLES, puzzleWith({ break: 't2 WAITS', title: { en: 'Likes', zh:
   (puzzle) => {
     const text = writePuzzleText(puzzle);
     expect(fileKindOf(text)).toBe('puzzle');
-    expect(readPuzzleText(text)).toEqual({ ok: true, puzzle, cuts: [] });
-    expect(readPuzzleLink(puzzleFragment(puzzle))).toEqual({ ok: true, puzzle });
+    expect(readText(PUZZLE_FILE, text)).toEqual({ ok: true, puzzle, cuts: [] });
+    expect(readFileLink(PUZZLE_FILE, puzzleFragment(puzzle))).toEqual({ ok: true, puzzle });
   },
 );
 
 test('a puzzle that names no edition stays in edition 6, and its file then says so', () => {
-  const read = readPuzzle({ ...CUSTOM_PUZZLE, edition: undefined });
+  const read = readData(PUZZLE_FILE, { ...CUSTOM_PUZZLE, edition: undefined });
   expect(read.ok && writePuzzleText(read.puzzle)).toContain('edition: 6');
 });
 
@@ -34,9 +36,9 @@ test('the order in which a teacher wrote the steps does not give a breaking orde
 });
 
 test.each<[object, string]>([
-  [{ format: 'loom-puzzle/2' }, 'A newer version'],
+  [{ format: 'loom-puzzle/2' }, 'Open it with a newer version'],
   [{ titel: 'x' }, 'Did you mean `title`?'],
-  [{ mode: 'serializable' }, 'mode: must be one of these modes'],
+  [{ mode: 'serializable' }, 'mode: must be one of: none,'],
   [{ schedule: 'r1(x) w2(x=y)' }, 'schedule: T2 has not read y yet'],
   [{ schedule: 'r1(x) w1(x)' }, 'needs two transactions'],
   [{ schedule: 'r1(x) w1(x) r2(x) w2(x) r3(x) w3(x)' }, 'at most 600 orders'],
@@ -47,14 +49,14 @@ test.each<[object, string]>([
   [{ allow: { modes: ['pessimistic'] } }, 'needs something to change'],
   [{ edition: 99 }, 'no edition 99'],
 ])('%j is refused', (fields, reason) => {
-  expect(readPuzzle({ ...CUSTOM_PUZZLE, ...fields })).toMatchObject({
+  expect(readData(PUZZLE_FILE, { ...CUSTOM_PUZZLE, ...fields })).toMatchObject({
     reason: expect.stringContaining(reason),
   });
 });
 
 test('an error in a file has its line', () => {
   const text = writePuzzleText(puzzleWith()).replace('mode: pessimistic', 'mode: fast');
-  expect(readPuzzleText(text)).toMatchObject({ ok: false, mistake: { line: 6 } });
+  expect(readText(PUZZLE_FILE, text)).toMatchObject({ ok: false, mistake: { line: 6 } });
 });
 
 test('the fixes come with the fewest changes first, and none moves a write before its read', () => {

@@ -1,4 +1,4 @@
-// Finds all independent mistakes in the fields of a lesson draft. `readScene` stops at the first problem, so each faulty
+// Finds all independent mistakes in the fields of a lesson draft. `readData` stops at the first problem, so each faulty
 // field is renamed, moved or replaced with a placeholder, and the draft is read again. Replaced or removed fields are
 // called "lost", and any follow-on errors from them are not reported.
 
@@ -14,9 +14,10 @@ import { unknownField } from '../lab/syntax/schema-problem.ts';
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
 import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
+import { readData, migrated, type FileData } from './file-format.ts';
 import { fieldsUnder } from './scene-fields.ts';
 import { SCENE_FORMAT, WITHHELD, type Scene } from './scene-format.ts';
-import { adviceFor, readScene } from './scene-reader.ts';
+import { SCENE_FILE, adviceFor } from './scene-reader.ts';
 import { offsetOf } from './yaml-text.ts';
 
 const LARGEST_CLUSTER = {
@@ -130,6 +131,8 @@ export class DraftFields {
   readonly found: FieldMistake[] = [];
   readonly #document: Document.Parsed;
   readonly #lost: WrittenField[] = [];
+  /** The draft in today's shape, as of this pass. A field under an old name is not in it, and is no mistake. */
+  #migrated: FileData = {};
 
   constructor(document: Document.Parsed) {
     this.#document = document;
@@ -138,8 +141,10 @@ export class DraftFields {
   /** Returns the scene with placeholders for its faulty fields, or null if it is still invalid after `maxPasses`. */
   read(maxPasses: number): Scene | null {
     for (let round = 0; round < maxPasses; round++) {
-      const read = readScene(this.#document.toJS());
+      const data = this.#document.toJS() as FileData;
+      const read = readData(SCENE_FILE, data);
       if (read.ok) return read.scene;
+      this.#migrated = migrated(SCENE_FILE, data);
       const path = this.#pathToFix(read.problem.path);
       if (this.#nestFields(path.slice(0, -1)) || this.#moveField(path)) continue;
       this.report({ ...read.problem, path });
@@ -186,7 +191,7 @@ export class DraftFields {
   }
 
   /**
-   * Maps the path of a problem to the field that must be fixed. `readScene` reports a missing format at the top level,
+   * Maps the path of a problem to the field that must be fixed. `readData` reports a missing format at the top level,
    * and a bad setting at `cluster`. It also reads a single line as a list, so its path may end in an index that the
    * document does not have.
    */
@@ -210,7 +215,11 @@ export class DraftFields {
   #unknownFieldsAt(path: FieldPath): string[] {
     const known = knownAt(path);
     const names = known.length === 0 ? [] : (this.#mapAt(path)?.items.map(nameOf) ?? []);
-    return names.filter((name) => ![...known, 'hi'].includes(name) && adviceFor(name) === null);
+    const fields = path.reduce<unknown>(fieldOf, this.#migrated);
+    return names.filter(
+      (name) =>
+        fieldOf(fields, name) !== undefined && !known.includes(name) && adviceFor(name) === null,
+    );
   }
 
   /**

@@ -9,9 +9,17 @@ import { cutsIn } from './cut-text.ts';
 import { DraftFields } from './draft-fields.ts';
 import { repairSyntax } from './draft-syntax.ts';
 import { SCENE_FORMATS, type Scene } from './scene-format.ts';
-import { aliasIn, SCENE_LENGTH_MAX, parseScene } from './scene-yaml.ts';
+import { SCENE_FILE } from './scene-reader.ts';
 import { typosOf } from './scene-typos.ts';
-import { placedWords, withPlainSpaces, type YamlLineProblem, type YamlRead } from './yaml-text.ts';
+import {
+  aliasIn,
+  parseYaml,
+  placedWords,
+  withPlainSpaces,
+  YAML_LENGTH_MAX,
+  type YamlLineProblem,
+  type YamlRead,
+} from './yaml-text.ts';
 
 export interface DraftReport {
   /** The mistakes, sorted by line. `reason` is the message prefixed with its location. */
@@ -58,8 +66,8 @@ const withReason = ({ line, message }: YamlLineProblem) => ({
 
 function examine(draft: string): DraftReport {
   // Allow fewer repairs for a long draft, because each one re-parses the text many times and blocks the editor.
-  const { text, mistakes: syntax } = repairSyntax(draft, SCENE_LENGTH_MAX / draft.length);
-  const { document, lines } = parseScene(text ?? '');
+  const { text, mistakes: syntax } = repairSyntax(draft, YAML_LENGTH_MAX / draft.length);
+  const { document, lines } = parseYaml(text ?? '', SCENE_FILE.yaml);
   if (!isMap(document.contents) || aliasIn(document) !== null)
     return { mistakes: syntax.map(withReason), intact: null };
   const truncations = cutsIn(document, text ?? '').map(({ at, message }) => ({

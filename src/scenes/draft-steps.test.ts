@@ -3,7 +3,8 @@
 import { assert, expect, test } from 'vitest';
 import { addToStep, stepAt, withEdits } from './draft-steps.ts';
 import type { Scene } from './scene-format.ts';
-import { readScene, writeScene } from './scene-reader.ts';
+import { readData } from './file-format.ts';
+import { SCENE_FILE, writeScene } from './scene-reader.ts';
 import { readSceneText } from './scene-yaml.ts';
 
 const HEAD = 'format: loom/1\nid: mine\ntitle: Mine\nseed: 1\ncluster: { stores: 3 }\n';
@@ -80,7 +81,7 @@ test.each(
   expect(cursors.map((cursor) => stepAt(text, cursor))).toEqual([0, 1, 2, 2]);
   const scene = sceneIn(text);
   const [first, second] = scene.script;
-  const wanted = readScene({ ...scene, script: [first, { ...second, ...FIELDS }] });
+  const wanted = readData(SCENE_FILE, { ...scene, script: [first, { ...second, ...FIELDS }] });
   expect(readSceneText(withFields(text))).toEqual({ ...wanted, cuts: [] });
 });
 

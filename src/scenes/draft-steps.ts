@@ -5,7 +5,9 @@ import { isMap, isScalar, isSeq, type ParsedNode, type YAMLMap } from 'yaml';
 import { SCENE_FIELDS } from './scene-fields.ts';
 import type { StepSource } from './scene-format.ts';
 import { writeFields } from './scene-layout.ts';
-import { parseScene, readSceneText } from './scene-yaml.ts';
+import { SCENE_FILE } from './scene-reader.ts';
+import { readSceneText } from './scene-yaml.ts';
+import { parseYaml } from './yaml-text.ts';
 import { withPlainSpaces } from './yaml-text.ts';
 
 /** Replaces the text between two offsets. */
@@ -20,7 +22,7 @@ function stepsIn(text: string): ParsedNode[] {
   const plain = text
     .replace(/\s/g, (space) => withPlainSpaces(space) || space)
     .replace(/^```.*/gm, (fence) => ' '.repeat(fence.length));
-  const script = parseScene(plain).document.get('script', true);
+  const script = parseYaml(plain, SCENE_FILE.yaml).document.get('script', true);
   return isSeq<ParsedNode>(script) ? script.items : [];
 }
 

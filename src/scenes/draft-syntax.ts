@@ -3,8 +3,8 @@
 
 import { digestOf } from '../base/hash.ts';
 import { paragraph, t } from '../language/translate.ts';
-import { parseScene } from './scene-yaml.ts';
-import { refuseSyntax, type YamlLineProblem } from './yaml-text.ts';
+import { SCENE_FILE } from './scene-reader.ts';
+import { parseYaml, refuseSyntax, type YamlLineProblem } from './yaml-text.ts';
 
 interface Repair {
   readonly fix: (line: string) => string;
@@ -77,9 +77,9 @@ const REPAIRS: readonly Repair[] = [
 
 function firstError(lines: readonly string[]): YamlLineProblem | undefined {
   const text = lines.join('\n');
-  const { document, lines: counter } = parseScene(text);
+  const { document, lines: counter } = parseYaml(text, SCENE_FILE.yaml);
   const [error] = document.errors;
-  return error && refuseSyntax(error, text, counter, t('A scene')).mistake;
+  return error && refuseSyntax(error, text, counter).mistake;
 }
 
 function withRepair(lines: readonly string[], line: number, repair: Repair): string[] {

@@ -1,8 +1,10 @@
-// Validation schemas for the fields that scenes (lessons and challenges) and experiments have in common.
+// Validation schemas for the fields that the teachers' formats have in common.
 
 import * as v from 'valibot';
+import { listOf } from '../lab/commands/atoms.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import { t } from '../language/translate.ts';
+import { series } from '../projections/state/format.ts';
 import { LONGEST_WAIT } from './scene-format.ts';
 
 export const LINES_MAX = 60;
@@ -36,6 +38,14 @@ export const preprocessed = <Schema extends v.GenericSchema>(
 /** Makes a schema for one of Loom's keywords case-insensitive. */
 export const anyCase = <Word extends v.GenericSchema>(schema: Word) =>
   preprocessed((given) => (typeof given === 'string' ? given.toLowerCase() : given), schema);
+
+/** A schema for one of these keywords, in any case. */
+export const keyword = <const Words extends readonly string[]>(...words: Words) =>
+  anyCase(v.picklist(words, () => t('must be one of: {words}', { words: series(words) })));
+
+/** A schema for a list that also accepts a single item, as shorthand for a list of one. */
+export const oneOrMore = <Item extends v.GenericSchema>(item: Item, most: number) =>
+  preprocessed((given) => (Array.isArray(given) ? given : [given]), listOf(item, most));
 
 const notADuration = (): string => t('must be a duration of at most 60m, such as 1200ms or 5s');
 const isDuration = (value: string): boolean => (durationOf(value) ?? Infinity) <= LONGEST_WAIT;

@@ -12,7 +12,7 @@ import {
 } from './scene-format.ts';
 import { actingLinesOf } from './step-lines.ts';
 
-/** An empty placeholder for a stripped solution. It is needed because `readScene` rejects a challenge without one. */
+/** An empty placeholder for a stripped solution. It is needed because `readData` rejects a challenge without one. */
 const NO_SOLUTION = [[]];
 
 /** Removes the challenge's solutions. If `answers` is `hidden`, also removes the answers to the questions. */

@@ -1,7 +1,8 @@
 // Tests when a goal with `then` counts, and when it was true too early.
 
 import { expect, test } from 'vitest';
-import { readScene } from './scene-reader.ts';
+import { SCENE_FILE } from './scene-reader.ts';
+import { readData } from './file-format.ts';
 import { CART_IS_2, ZONE_CHALLENGE, zoneChallenge } from '../testing/fixtures/zone-challenge.ts';
 import { nextGoalStates, type GoalState } from './goal-progress.ts';
 import { playScene } from './play-scene.ts';
@@ -44,7 +45,7 @@ test.each([
 
 test('the first goal cannot have `then`', () => {
   const challenge = { ...ZONE_CHALLENGE.challenge, goals: [{ ...CART_IS_2, then: true }] };
-  expect(readScene({ ...ZONE_CHALLENGE, challenge })).toMatchObject({
+  expect(readData(SCENE_FILE, { ...ZONE_CHALLENGE, challenge })).toMatchObject({
     problem: { path: ['challenge', 'goals', 0, 'then'] },
   });
 });

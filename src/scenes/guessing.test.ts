@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest';
 import type { LocalizedText } from '../language/authored.ts';
 import { checkScene } from './check-scene.ts';
-import { readScene } from './scene-reader.ts';
+import { SCENE_FILE } from './scene-reader.ts';
+import { readData } from './file-format.ts';
 
 /** A question's options, with the correct one first. Its position is then varied from one question to the next. */
 type Question = readonly (LocalizedText | [text: LocalizedText, note: LocalizedText])[];
@@ -67,7 +68,7 @@ test.each<[string, Question[], RegExp[]]>([
   ['two long languages', [[{ en: LONG, de: LONG }, 'S2']], [/^In step q0.*longest/]],
 ])('a lesson with %s passes, with the right advice', async (_, questions, advice) => {
   const first = { id: 'first', bind: { $theStoreThatLeadsAtFirst: "leader('r1')" }, say: 'Look.' };
-  const read = readScene({
+  const read = readData(SCENE_FILE, {
     format: 'loom/1',
     id: 'mine',
     title: 'Mine',

@@ -7,10 +7,11 @@ import { cardsOf } from '../projections/pictures/cluster/cards.ts';
 import { clientCard } from '../projections/pictures/cluster/client-card.ts';
 import { stepsTable } from '../projections/pictures/steps/steps-table.ts';
 import { mustBeDone, playScene, type PlayedScene } from './play-scene.ts';
-import { readScene } from './scene-reader.ts';
+import { SCENE_FILE } from './scene-reader.ts';
+import { readData } from './file-format.ts';
 
 async function play(field: 'setup' | 'do', lines: readonly string[]): Promise<PlayedScene> {
-  const read = readScene({
+  const read = readData(SCENE_FILE, {
     format: 'loom/2',
     id: 'mine',
     title: 'Mine',

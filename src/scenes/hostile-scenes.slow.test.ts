@@ -3,7 +3,8 @@
 // @ci
 import { expect, test } from 'vitest';
 import { playScene } from './play-scene.ts';
-import { readScene } from './scene-reader.ts';
+import { SCENE_FILE } from './scene-reader.ts';
+import { readData } from './file-format.ts';
 import { failureWords } from './scene-run.ts';
 import { readSceneText } from './scene-yaml.ts';
 import { stepWords } from './scene-words.ts';
@@ -12,7 +13,7 @@ import { stepWords } from './scene-words.ts';
 async function outcome(step: object): Promise<string> {
   const script = [{ id: 'one', say: 'Nothing.', ...step }];
   const source = { format: 'loom/1', id: 'evil', title: 'Evil', seed: 1, cluster: { stores: 3 } };
-  const read = readScene({ ...source, script });
+  const read = readData(SCENE_FILE, { ...source, script });
   if (!read.ok) return read.problem.message;
   const last = (await playScene(read.scene)).steps.at(-1);
   return last === undefined

@@ -9,7 +9,8 @@ import { ClusterLab } from '../lab/lab.ts';
 import { playScene } from './play-scene.ts';
 import { refereeIn } from './referee.ts';
 import { readSceneLink, writeSceneLink } from './scene-link.ts';
-import { readScene } from './scene-reader.ts';
+import { SCENE_FILE } from './scene-reader.ts';
+import { readData } from './file-format.ts';
 import type { ChallengeSource, SceneSource } from './scene-format.ts';
 import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 
@@ -126,7 +127,7 @@ test.each([
   ];
   const ask = { question: 'Who?', answer: 'leader()', options, ...change };
   const next = { ...READY, id: 'next', ask };
-  const read = readScene({ ...SOURCE, script: [READY, next] });
+  const read = readData(SCENE_FILE, { ...SOURCE, script: [READY, next] });
   expect(read.ok ? '' : read.problem.path.slice(0, 3)).toEqual(['script', 1, 'ask']);
   expect(read.ok ? '' : read.problem.message).toContain(message);
 });
@@ -168,7 +169,9 @@ test('a win is explained by the first reason that fits the run', async () => {
   });
   expect(await reasonAfter([])).toBeNull();
   const because = [{ when: 'ruleOf()', text: 'Misspelled.' }];
-  expect(readScene({ ...SOURCE, challenge: { ...SOURCE.challenge, because } })).toMatchObject({
+  expect(
+    readData(SCENE_FILE, { ...SOURCE, challenge: { ...SOURCE.challenge, because } }),
+  ).toMatchObject({
     problem: { path: ['challenge', 'because', 0, 'when'] },
   });
 });

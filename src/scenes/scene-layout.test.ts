@@ -5,7 +5,8 @@ import { assert, expect, test } from 'vitest';
 import { bytesOf } from '../base/bytes.ts';
 import { printCommand } from '../lab/commands/print-command.ts';
 import { sampled } from '../testing/harness/whole-matrix.ts';
-import { readScene, writeScene } from './scene-reader.ts';
+import { readData } from './file-format.ts';
+import { SCENE_FILE, writeScene } from './scene-reader.ts';
 import { readSceneText, writeSceneText } from './scene-yaml.ts';
 
 const WRITTEN = `format: loom/1
@@ -77,7 +78,7 @@ test('odd texts, keys and values are read back as they were', async () => {
       { id: '007', text: one },
       { id: 'null', text: other },
     ];
-    const read = readScene({
+    const read = readData(SCENE_FILE, {
       format: 'loom/1',
       id: 'null',
       title: { en: one, no: other },

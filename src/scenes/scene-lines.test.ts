@@ -7,7 +7,8 @@ import { forStudents } from './for-students.ts';
 import { playScene } from './play-scene.ts';
 import { dialectOfScene } from './scene-dialect.ts';
 import type { Scene } from './scene-format.ts';
-import { readSceneData } from './scene-reader.ts';
+import { SCENE_FILE } from './scene-reader.ts';
+import { readData } from './file-format.ts';
 import { startTry } from './try-player.ts';
 
 const dataOf = (steps: readonly object[], more: object = {}) => ({
@@ -21,7 +22,7 @@ const dataOf = (steps: readonly object[], more: object = {}) => ({
 });
 
 const lesson = (steps: readonly object[], more?: object): Scene =>
-  accepted(readSceneData(dataOf(steps, more))).scene;
+  accepted(readData(SCENE_FILE, dataOf(steps, more))).scene;
 
 const complaints = async (scene: Scene): Promise<string[]> =>
   (await checkScene(scene)).filter(({ ok, isAdvice }) => !ok || isAdvice).map(({ says }) => says);
@@ -125,7 +126,7 @@ test.each([
 });
 
 test.each([{ api: 'txn' }, { manualTime: true }])('loom/1 refuses %j with a remedy', (field) => {
-  expect(readSceneData(dataOf([{}], { ...field, format: 'loom/1' }))).toMatchObject({
+  expect(readData(SCENE_FILE, dataOf([{}], { ...field, format: 'loom/1' }))).toMatchObject({
     reason: expect.stringContaining('write format: loom/2'),
   });
 });

@@ -1,17 +1,14 @@
-// Parses and validates a scene (a lesson or challenge). Errors say where the problem is and how to fix it.
+// Declares the file of a scene (a lesson or challenge) for `readData`, and writes a scene as canonical JSON.
 
 import * as v from 'valibot';
 import { APIS } from '../lab/dialects/meanings.ts';
-import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
-import { integer } from '../lab/commands/atoms.ts';
+import { integer, listOf, nonEmptyListOf } from '../lab/commands/atoms.ts';
 import { edition as knownEdition } from '../lab/commands/settings.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { MODES } from '../sim/mark.ts';
 import { SEED_MAX } from '../sim/recording.ts';
 import { isRecord } from '../base/plain.ts';
-import { fieldOf, problemWords, type FieldProblem } from '../lab/syntax/field-path.ts';
-import { misspelled, readShape } from '../lab/syntax/schema-problem.ts';
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
 import { FIGURE_NAMES, PICTURES } from '../projections/pictures/views/names.ts';
@@ -28,34 +25,15 @@ import {
   slug,
   text,
   words,
-  preprocessed,
+  keyword,
 } from './field-schemas.ts';
+import { FieldError, type FileFormat } from './file-format.ts';
 import { figureProblem } from './validate-figures.ts';
 import { answerExpression, answerProblem } from './scene-answer.ts';
 import { namesRead, orderBindings } from './scene-bindings.ts';
-import { SCENE_FORMAT, SCENE_FORMATS, SCHEDULE_SHOWS, type Scene } from './scene-format.ts';
+import { SCENE_MIGRATIONS } from './scene-migrations.ts';
+import { SCENE_FORMATS, SCHEDULE_SHOWS, type Scene } from './scene-format.ts';
 import { semanticProblem } from './validate-scene.ts';
-
-export type SceneRead =
-  | { readonly ok: true; readonly scene: Scene }
-  | { readonly ok: false; readonly problem: FieldProblem };
-
-/** Validates `data`, and returns either the scene or the first problem found. It does not throw on invalid data. */
-export function readScene(data: unknown): SceneRead {
-  const format = fieldOf(data, 'format');
-  if (!SCENE_FORMATS.some((each) => each === format)) {
-    const known = Object.keys(SceneSchema.entries);
-    const path = format === undefined ? [] : ['format'];
-    const missing = { path, message: formatProblem(format) };
-    return { ok: false, problem: misspelled(data, ['format'], known) ?? missing };
-  }
-  const checked = readShape(SceneSchema, data, adviceFor);
-  if (!checked.ok) return checked;
-  const raw = checked.value as Scene;
-  const scene = { ...raw, script: orderBindings(raw.script) };
-  const problem = semanticProblem(scene) ?? figureProblem(scene);
-  return problem === null ? { ok: true, scene } : { ok: false, problem };
-}
 
 /** Serializes a scene so that equal scenes give the same text. Fields are sorted, unless their order matters. */
 export const writeScene = (scene: Scene): string =>
@@ -72,21 +50,6 @@ const isOrdered = (field: string, value: Readonly<Record<string, string>>): bool
   field === 'electionTimeout' ||
   (field === 'bind' && Object.values(value).some((text) => namesRead(text, value).length > 0));
 
-function formatProblem(format: unknown): string {
-  if (format === undefined)
-    return t('This is not a scene: its `format` is missing. A scene begins with format: {format}', {
-      format: SCENE_FORMAT,
-    });
-  const text = typeof format === 'string' ? format : '';
-  const version = Number(/^loom\/(\d{1,6})$/.exec(text)?.[1] ?? Number.NaN);
-  if (version > SCENE_FORMATS.length)
-    return t(
-      'This scene has format {given}, and this version of Loom reads only {format}. Open it with a newer version.',
-      { given: text, format: series(SCENE_FORMATS) },
-    );
-  return t('This is not a scene format. Write format: {format}', { format: SCENE_FORMAT });
-}
-
 export const STEPS_MAX = 60;
 export const LONGEST_SAY = 400;
 export const LONGEST_TITLE = 80;
@@ -98,11 +61,8 @@ const node = v.pipe(
 );
 
 /** A schema for a list that defaults to empty and has at most `most` items. */
-const optionalList = <Item extends v.GenericSchema>(
-  item: Item,
-  most: number,
-  tooLong?: () => string,
-) => v.optional(v.pipe(v.array(item), v.maxLength(most, tooLong)), []);
+const optionalList = <Item extends v.GenericSchema>(item: Item, most: number) =>
+  v.optional(listOf(item, most), []);
 
 const steer = v.union(
   [
@@ -130,9 +90,7 @@ const pictureAmong = <const Names extends readonly string[]>(names: Names) =>
     v.picklist(names, () => t('must be {pictures}, or left out', { pictures: series(names) })),
   );
 
-const oneOf = <const Names extends readonly string[]>(names: Names) =>
-  anyCase(v.picklist(names, () => t('must be one of: {words}', { words: series(names) })));
-
+const flag = v.exactOptional(v.boolean());
 const picture = pictureAmong(PICTURES);
 const show = v.exactOptional(lines.wrapped);
 const setup = v.exactOptional(lines.wrapped);
@@ -161,11 +119,7 @@ const handle = v.strictObject({
 const trial = v.strictObject({
   say: words(160),
   from: v.exactOptional(slug),
-  handles: v.pipe(
-    v.array(handle, () => t('must be a list of handles')),
-    v.minLength(1, () => t('is empty. A try needs a handle')),
-    v.maxLength(HANDLES_MAX, () => t('has more than {most} handles', { most: HANDLES_MAX })),
-  ),
+  handles: nonEmptyListOf(handle, HANDLES_MAX, () => t('is empty. A try needs a handle')),
   bind: v.exactOptional(bindings),
   do: lines,
   goal: v.exactOptional(v.strictObject({ when: line, say: words(200) })),
@@ -188,12 +142,12 @@ const action = v.pipe(
   v.strictObject({ label: words(40), on: v.exactOptional(text(80)) }),
 );
 
-const mode = oneOf(MODES);
+const mode = keyword(...MODES);
 
 const schedule = v.strictObject({
   text: text(SCHEDULE_MAX),
   mode: v.optional(mode, 'optimistic'),
-  show: v.optional(oneOf(SCHEDULE_SHOWS), 'run'),
+  show: v.optional(keyword(...SCHEDULE_SHOWS), 'run'),
   compare: v.exactOptional(v.array(mode, () => t('must be a list of modes, such as [none]'))),
 });
 
@@ -205,19 +159,11 @@ const stepFields = {
   highlight: lines,
   title: v.nullish(words(LONGEST_TITLE), null),
   say: v.nullish(words(LONGEST_SAY), null),
-  verbatim: v.exactOptional(v.boolean(() => t('must be true or false'))),
+  verbatim: flag,
   picture: v.exactOptional(picture),
   show,
   keys: v.exactOptional(v.array(text(100), () => t('must be a list of keys'))),
 };
-
-/** Makes a step's schema also accept `hi`, the old name of `highlight`, which shared files and links may still use. */
-const withLegacyNames = <Step extends v.GenericSchema>(schema: Step) =>
-  preprocessed((raw) => {
-    if (fieldOf(raw, 'hi') === undefined) return raw;
-    const { hi, ...rest } = raw as { hi: unknown };
-    return { highlight: hi, ...rest };
-  }, schema);
 
 const worldStep = v.strictObject({ ...stepFields, ask: v.optional(v.null(), null) });
 
@@ -236,11 +182,7 @@ const option = v.strictObject(
     world: v.nullish(
       v.strictObject({
         name: words(80),
-        script: v.pipe(
-          v.array(withLegacyNames(worldStep), () => t('must be a list of steps')),
-          v.minLength(1, () => t('is empty. A world needs at least one step')),
-          v.maxLength(8, () => t('has more than 8 steps')),
-        ),
+        script: nonEmptyListOf(worldStep, 8, () => t('is empty. A world needs at least one step')),
       }),
       null,
     ),
@@ -252,16 +194,15 @@ const ruleId = text(200, () => t('must be the id of one rule, such as raft/vote-
 
 const ruleLink = v.strictObject({
   rule: ruleId,
-  holds: v.exactOptional(v.boolean(() => t('must be true or false'))),
+  holds: flag,
   step: v.exactOptional(slug),
 });
 
 const writtenAsk = v.strictObject({
   question: words(LONGEST_QUESTION),
   options: v.pipe(
-    v.array(option, () => t('must be a list of options')),
+    listOf(option, 5),
     v.minLength(2, () => t('needs at least two options')),
-    v.maxLength(5, () => t('has more than 5 options')),
   ),
   answer: v.union([line, v.number(), v.boolean()], () =>
     t('must be the id of one option, or an expression in quotes'),
@@ -292,18 +233,13 @@ const step = v.strictObject({
 });
 
 const goal = { text: words(120), when: line };
-const goalFlag = v.exactOptional(v.boolean(() => t('must be true or false')));
-const attempts = v.pipe(
-  v.array(
-    v.pipe(
-      v.array(line, () =>
-        t('must be a list of lines inside the list of attempts, such as [[kill s1, wait 3s]]'),
-      ),
-      v.maxLength(LINES_MAX),
-    ),
+const attempt = v.pipe(
+  v.array(line, () =>
+    t('must be a list of lines inside the list of attempts, such as [[kill s1, wait 3s]]'),
   ),
-  v.maxLength(12, () => t('has more than 12 attempts')),
+  v.maxLength(LINES_MAX),
 );
+const ATTEMPTS_MAX = 12;
 
 /**
  * The schema for a challenge's `because` field: a list of explanations, each with an optional condition. A single text
@@ -312,8 +248,7 @@ const attempts = v.pipe(
 const reasons = v.pipe(
   v.unknown(),
   v.transform((raw) => (Array.isArray(raw) ? raw : [{ text: raw }])),
-  v.array(v.strictObject({ text: words(LONGEST_SAY), when: v.exactOptional(line) })),
-  v.maxLength(8, () => t('has more than 8 reasons')),
+  listOf(v.strictObject({ text: words(LONGEST_SAY), when: v.exactOptional(line) }), 8),
 );
 
 const figure = pictureAmong(FIGURE_NAMES);
@@ -325,29 +260,25 @@ const challenge = v.strictObject({
   moment: v.exactOptional(
     v.strictObject({ before: v.exactOptional(line), figure: v.exactOptional(figure) }),
   ),
-  goals: v.pipe(
-    v.array(
-      v.pipe(
-        v.strictObject({ ...goal, end: goalFlag, then: goalFlag }),
-        // Drop `false`. It is the default, so writing it out must not change the scene's revision.
-        v.transform(({ end, then, ...rest }) => ({
-          ...rest,
-          ...(end === true && { end }),
-          ...(then === true && { then }),
-        })),
-      ),
+  goals: nonEmptyListOf(
+    v.pipe(
+      v.strictObject({ ...goal, end: flag, then: flag }),
+      // Drop `false`. It is the default, so writing it out must not change the scene's revision.
+      v.transform(({ end, then, ...rest }) => ({
+        ...rest,
+        ...(end === true && { end }),
+        ...(then === true && { then }),
+      })),
     ),
-    v.minLength(1, () => t('is empty. A challenge needs a goal')),
-    v.maxLength(8, () => t('has more than 8 goals')),
+    8,
+    () => t('is empty. A challenge needs a goal'),
   ),
   never: optionalList(v.strictObject(goal), 8),
   allow: v.pipe(
     v.array(anyCase(text(40))),
     v.minLength(1, () => t('is empty. Allow at least one command')),
   ),
-  rules: optionalList(v.strictObject({ rule: text(60), text: words(120) }), 8, () =>
-    t('has more than 8 rules'),
-  ),
+  rules: optionalList(v.strictObject({ rule: text(60), text: words(120) }), 8),
   budget: v.optional(
     v.strictObject({
       actions: v.nullish(integer(1, 100), null),
@@ -355,12 +286,11 @@ const challenge = v.strictObject({
     }),
     { actions: null, time: null },
   ),
-  hints: optionalList(words(200), 6, () => t('has more than 6 hints')),
-  solution: v.pipe(
-    attempts,
-    v.minLength(1, () => t('is empty. Show that the challenge can be solved')),
+  hints: optionalList(words(200), 6),
+  solution: nonEmptyListOf(attempt, ATTEMPTS_MAX, () =>
+    t('is empty. Show that the challenge can be solved'),
   ),
-  wrong: v.optional(attempts, []),
+  wrong: optionalList(attempt, ATTEMPTS_MAX),
 });
 
 const edition = v.pipe(
@@ -381,8 +311,8 @@ export const SceneSchema = v.strictObject({
   title: words(LONGEST_TITLE),
   minutes: v.nullish(integer(1, 120), null),
   edition: v.exactOptional(edition),
-  api: v.exactOptional(oneOf(APIS)),
-  manualTime: v.exactOptional(v.boolean(() => t('must be true or false'))),
+  api: v.exactOptional(keyword(...APIS)),
+  manualTime: flag,
   seed: integer(0, SEED_MAX),
   cluster: v.strictObject(
     {
@@ -402,23 +332,17 @@ export const SceneSchema = v.strictObject({
         v.string(() => t('must name a rule')),
         40,
       ),
-      accounts: v.optional(
-        v.pipe(
-          v.array(text(100), () => t('must be a list of keys')),
-          v.maxLength(100, () => t('has more than 100')),
-        ),
-        [],
-      ),
+      accounts: optionalList(text(100), 100),
     },
     () => t("must have fields, such as '{ stores: 3 }'"),
   ),
   start: v.nullish(anyCase(v.literal('empty', () => t('must be empty, or left out'))), null),
-  steer: optionalList(steer, 40, () => t('has more than 40 entries')),
+  steer: optionalList(steer, 40),
   setup,
   picture: v.nullish(picture, null),
   show,
   script: v.pipe(
-    v.array(withLegacyNames(step), () => t('must be a list of steps')),
+    v.array(step, () => t('must be a list of steps')),
     v.minLength(1, () => t('is empty. A scene needs at least one step')),
     v.maxLength(STEPS_MAX, () =>
       t('has more than {most} steps. Divide this scene in two', { most: STEPS_MAX }),
@@ -442,8 +366,21 @@ export function adviceFor(field: string): string | null {
     : null;
 }
 
-/** Like `readScene`, but returns the error as a readable sentence. */
-export function readSceneData(data: unknown): Read<{ readonly scene: Scene }> {
-  const read = readScene(data);
-  return read.ok ? read : refuse(problemWords(read.problem, data));
-}
+export const SCENE_FILE: FileFormat<object, { readonly scene: Scene }> = {
+  kind: 'lesson',
+  names: SCENE_FORMATS,
+  mark: '#s=',
+  notThisKind: (format) =>
+    t('This is not a scene. A scene begins with format: {format}', { format }),
+  yaml: { isPlain: true },
+  migrations: SCENE_MIGRATIONS,
+  schema: SceneSchema,
+  adviceFor,
+  build(fields) {
+    const written = fields as Scene;
+    const scene = { ...written, script: orderBindings(written.script) };
+    const problem = semanticProblem(scene) ?? figureProblem(scene);
+    if (problem !== null) throw new FieldError(problem.path, problem.message);
+    return { scene };
+  },
+};

@@ -1,4 +1,4 @@
-// Validates the placeholders and highlight links in each translation of a scene (a lesson or challenge). `readScene`
+// Validates the placeholders and highlight links in each translation of a scene (a lesson or challenge). `readData`
 // checks only the main language, so that a bad translation cannot prevent a lesson from opening.
 
 import type { FieldProblem } from '../lab/syntax/field-path.ts';

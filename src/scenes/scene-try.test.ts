@@ -5,7 +5,8 @@ import { checkScene } from './check-scene.ts';
 import { forStudents } from './for-students.ts';
 import { playScene } from './play-scene.ts';
 import type { Scene, SceneSource, StepSource, TrySource } from './scene-format.ts';
-import { readScene, writeScene } from './scene-reader.ts';
+import { readData } from './file-format.ts';
+import { SCENE_FILE, writeScene } from './scene-reader.ts';
 import { playMoves, tryOf, withMove } from './scene-try.ts';
 import { markedText, renderSceneText } from './scene-words.ts';
 import { startTry } from './try-player.ts';
@@ -140,7 +141,7 @@ test.each<[Partial<StepSource>, string, RegExp]>([
   ],
   [{ try: { ...REPLAYS, handles: [WAIT, WAIT] } }, 'try.handles.1.name', /already has the name/],
 ])('%j is refused at %s', (last, path, message) => {
-  const answer = readScene(source(last));
+  const answer = readData(SCENE_FILE, source(last));
   expect(answer.ok ? null : answer.problem.path.join('.')).toBe(`script.1.${path}`);
   expect(answer.ok ? '' : answer.problem.message).toMatch(message);
 });

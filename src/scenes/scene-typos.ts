@@ -1,6 +1,6 @@
 // Finds mistakes that do not keep a scene from playing: a misspelled field or event in a condition, a key in curly
 // quotes, or a step's variable used in a challenge. `check` reports them as errors and the editor as warnings, but
-// `readScene` accepts them so that saved scenes still open.
+// `readData` accepts them so that saved scenes still open.
 
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value } from '../base/expression.ts';
@@ -76,7 +76,7 @@ export class Typos {
     this.condition(text, path, bound);
   }
 
-  /** Checks a condition for unknown fields. After `readScene`, only an empty text or a duration fails to parse. */
+  /** Checks a condition for unknown fields. After `readData`, only an empty text or a duration fails to parse. */
   condition(text: string, path: FieldPath, bound: Bound): Shape {
     const variables = [...bound.keys()].map((name): [string, () => Value] => [name, () => null]);
     const names = { ...this.#vocabulary.names, ...Object.fromEntries(variables) };

@@ -46,10 +46,6 @@ test('YAML and its canonical JSON are the same scene', () => {
   expect(yaml.scene.script[1]?.do).toEqual(['put ann 43']);
 });
 
-test('accepts `hi`, the older name of `highlight`', () => {
-  expect(readSceneText(SCENE.replace('highlight:', 'hi:'))).toEqual(readSceneText(SCENE));
-});
-
 test('an operation that failed says why', async () => {
   const twice = SCENE.replace('do: put ann 43', "do: ['begin as one', 'begin as two']")
     .replace('op(1).ended', 'op(2).ended')

@@ -3,14 +3,14 @@
 import { digestOf } from '../base/hash.ts';
 import { clipped } from '../base/printable.ts';
 import { refuse } from '../lab/recording/recording-format.ts';
-import { inLine } from '../lab/script-runs/in-line.ts';
 import { readScript, type Script, type ScriptLine } from '../lab/script-runs/script.ts';
 import { t } from '../language/translate.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { LINES_MAX, LONGEST_LINE } from './field-schemas.ts';
 import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from './scene-format.ts';
-import { LONGEST_SAY, LONGEST_TITLE, readScene, STEPS_MAX } from './scene-reader.ts';
-import type { YamlLineProblem, YamlRead } from './yaml-text.ts';
+import { readData } from './file-format.ts';
+import { SCENE_FILE, LONGEST_SAY, LONGEST_TITLE, STEPS_MAX } from './scene-reader.ts';
+import { refuseLine, type YamlLineProblem, type YamlRead } from './yaml-text.ts';
 import { lineAt, withSourceLines } from './story-source.ts';
 import {
   isPlayed,
@@ -25,11 +25,6 @@ import { readView, type StoryView } from './story-pictures.ts';
 import { commandsOf, openingStep, stepOf, type PlacedStep } from './story-step.ts';
 
 type StoryRead = YamlRead<{ readonly scene: Scene }>;
-
-const refuseLine = (mistake: YamlLineProblem): StoryRead => ({
-  ...refuse(inLine(mistake.line, mistake.message)),
-  mistake,
-});
 
 /** Never throws on invalid input. Errors name the script's line. */
 export function readStory(text: string): StoryRead {
@@ -71,7 +66,7 @@ export function readStory(text: string): StoryRead {
       places.map(([field, number]) => [['script', i, ...field].join('.'), number] as const),
     ),
   ]);
-  const lesson = readScene({
+  const lesson = readData(SCENE_FILE, {
     ...headOf(script, title?.story?.rest ?? madeUpTitle(all)),
     ...(setup.length > 0 && { setup: commandsOf(setup) }),
     script: steps.map(({ step }, i): StepSource => ({ ...step, id: `step-${i + 1}` })),

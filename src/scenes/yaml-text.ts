@@ -1,11 +1,20 @@
 // Shared parsing for the YAML files that teachers write. Repairs word-processor damage such as curly quotes, and reports
 // errors with a line number and a suggested fix.
 
-import { isNode, LineCounter, parseDocument, type Document, type YAMLError } from 'yaml';
+import {
+  isAlias,
+  isNode,
+  LineCounter,
+  parseDocument,
+  visit,
+  type Document,
+  type YAMLError,
+} from 'yaml';
 import { normalizeLines } from '../lab/files/line-ends.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { CURLY, straightened } from '../lab/syntax/curly-quotes.ts';
-import type { FieldPath } from '../lab/syntax/field-path.ts';
+import { inLine } from '../lab/script-runs/in-line.ts';
+import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
 import { cutsIn } from './cut-text.ts';
 
@@ -23,44 +32,94 @@ export interface YamlLineProblem {
   readonly message: string;
 }
 
-/**
- * Parses YAML and validates it with `read`, which returns the path of any rejected field. `what` names the document, such
- * as `An exercise`. Never throws on invalid input.
- */
+/** The usual size limit for a file, ten times the longest built-in scene. Parsing can be slow, and it blocks the page. */
+export const YAML_LENGTH_MAX = 60_000;
+/** The usual limit for aliases. Nested ones could otherwise make a short text expand to any size. */
+const ALIASES_MAX = 20;
+
+/** Where a format's YAML differs from the usual. Stored files must keep opening, so these can never become stricter. */
+export interface YamlRules<Value> {
+  readonly lengthMax?: number;
+  readonly aliasesMax?: number;
+  /** Whether every key is text, and anchors are refused. */
+  readonly isPlain?: boolean;
+  /** Whether to refuse the file because YAML truncated a value in this line. Otherwise that is only a warning. */
+  readonly refusesCut?: (value: Value, line: string) => boolean;
+}
+
+/** Parses YAML or JSON and validates it. An error gets the line and column of its field. Never throws on invalid input. */
 export function readYaml<T>(
   saved: string,
-  what: string,
-  validate: (data: unknown) => Read<T> & { readonly path?: FieldPath },
-  maxAliasCount = 0,
+  rules: YamlRules<T>,
+  validate: (data: unknown) => Read<T> & { readonly problem?: FieldProblem },
 ): YamlRead<T> {
-  const tooDeep = refuse(
-    t('{document} cannot be nested this deeply, or use YAML aliases in this way.', {
-      document: what,
-    }),
-  );
+  const { lengthMax = YAML_LENGTH_MAX, aliasesMax = ALIASES_MAX, isPlain, refusesCut } = rules;
+  if (saved.length > lengthMax)
+    return refuse(
+      t('The text has {length} characters, and Loom reads at most {most}.', {
+        length: saved.length,
+        most: lengthMax,
+      }),
+    );
   const readDocument = (text: string): YamlRead<T> => {
-    const lines = new LineCounter();
-    const options = { lineCounter: lines, prettyErrors: false, logLevel: 'silent' } as const;
-    const document = parseDocument(text, options);
+    const { document, lines } = parseYaml(text, rules);
     const [error] = document.errors;
-    if (/call stack/i.test(error?.message ?? '')) return tooDeep;
-    if (error !== undefined) return refuseSyntax(error, text, lines, what);
-    const found = validate(document.toJS({ maxAliasCount }));
+    if (/call stack/i.test(error?.message ?? '')) return refuse(tooDeepWords());
+    if (error !== undefined) return refuseSyntax(error, text, lines);
+    const alias = isPlain === true ? aliasIn(document) : null;
+    if (alias !== null) return refuseAt(lines.linePos(alias), noAliasesWords());
+    const found = validate(document.toJS({ maxAliasCount: aliasesMax }));
     const lineAt = (offset: number) => lines.linePos(offset).line;
     const cuts = cutsIn(document, text);
     if (found.ok)
       return { ...found, cuts: cuts.map(({ at, message }) => ({ line: lineAt(at), message })) };
-    const place = found.path === undefined ? null : offsetOf(document, found.path);
+    const place = offsetOf(document, found.problem?.path ?? []);
     if (place === null) return found;
+    // If YAML truncated a value, report that instead. The error about the leftover text would confuse the author.
     const cut = cuts.find(({ at }) => lineAt(at) === lineAt(place));
     return refuseAt(lines.linePos(cut?.at ?? place), cut?.message ?? found.reason);
   };
   try {
-    return readRepaired(normalizeLines(saved), readDocument);
+    const text = normalizeLines(saved);
+    const read = readRepaired(text, readDocument);
+    if (!read.ok || refusesCut === undefined) return read;
+    const lines = text.split('\n');
+    const cut = read.cuts?.find(({ line }) => refusesCut(read, lines[line - 1] ?? ''));
+    return cut === undefined ? read : refuseLine(cut);
   } catch (error) {
+    // Deep nesting overflows the parser's stack, and too many aliases give a `ReferenceError`.
     if (!(error instanceof RangeError || error instanceof ReferenceError)) throw error;
-    return tooDeep;
+    return refuse(tooDeepWords());
   }
+}
+
+const tooDeepWords = (): string =>
+  t('The text cannot be nested this deeply, or use YAML aliases in this way.');
+
+const noAliasesWords = (): string =>
+  t(
+    'This file cannot use YAML anchors and aliases. Write the value out, or put the text in quotes.',
+  );
+
+export function parseYaml(
+  text: string,
+  { isPlain = false }: Pick<YamlRules<unknown>, 'isPlain'>,
+): { document: Document.Parsed; lines: LineCounter } {
+  const lines = new LineCounter();
+  const options = { lineCounter: lines, prettyErrors: false, logLevel: 'silent' } as const;
+  return { document: parseDocument(text, { ...options, stringKeys: isPlain }), lines };
+}
+
+/** Returns the offset of the first YAML alias or anchor, or null if there is none. */
+export function aliasIn(document: Document.Parsed): number | null {
+  let found: number | null = null;
+  visit(document, (_, node) => {
+    if (!isNode(node) || (!isAlias(node) && !('anchor' in node && node.anchor !== undefined)))
+      return undefined;
+    found = node.range?.[0] ?? 0;
+    return visit.BREAK;
+  });
+  return found;
 }
 
 export const withPlainSpaces = (text: string): string =>
@@ -75,10 +134,7 @@ const REPAIRS_MAX = 12;
  * Parses a text and, if that fails, undoes word-processor damage and retries. Spaces are normalized. Curly quotes are
  * straightened everywhere if the text has no straight quotes, and otherwise only in the failing lines.
  */
-export function readRepaired<T>(
-  saved: string,
-  readDocument: (text: string) => YamlRead<T>,
-): YamlRead<T> {
+function readRepaired<T>(saved: string, readDocument: (text: string) => YamlRead<T>): YamlRead<T> {
   let result = readDocument(saved);
   let text = saved;
   const spaced = withPlainSpaces(saved);
@@ -143,19 +199,12 @@ const MISTAKES: readonly (readonly [code: string, pattern: RegExp, advice: () =>
   ],
 ];
 
-export function refuseSyntax(
-  error: YAMLError,
-  text: string,
-  lines: LineCounter,
-  what: string,
-): YamlRead<never> {
+export function refuseSyntax(error: YAMLError, text: string, lines: LineCounter): YamlRead<never> {
   const [first = ''] = error.message.slice(0, 200).split('\n');
   const problem = first.replace(/ at line \d+, column \d+:?\s*$/, '').replace(/[.:]$/, '');
   const [, , advice] =
     MISTAKES.find(([code, pattern]) => code === error.code && pattern.test(first)) ?? [];
-  const message =
-    advice?.() ??
-    t('{problem}. {document} must be valid YAML or JSON.', { problem, document: what });
+  const message = advice?.() ?? t('{problem}. The text must be valid YAML or JSON.', { problem });
   const dash = /(?<=^ *)[–—•] /m.exec(text);
   const refused =
     dash !== null && dash.index <= error.pos[0]
@@ -179,14 +228,12 @@ type Place = ReturnType<LineCounter['linePos']>;
 export const placedWords = ({ line, col }: Place, problem: string): string =>
   t('Line {line}, column {column}: {problem}', { line, column: col, problem });
 
-export function refuseAt(place: Place, message: string, withPath = message): YamlRead<never> {
-  return { ...refuse(placedWords(place, withPath)), mistake: { line: place.line, message } };
-}
+const refuseAt = (place: Place, message: string): YamlRead<never> => ({
+  ...refuse(placedWords(place, message)),
+  mistake: { line: place.line, message },
+});
 
-/** Turns a warning that YAML truncated a value into an error. */
-export function unlessCut<T>(read: YamlRead<T>): Read<T> {
-  const [cut] = read.cuts ?? [];
-  return cut === undefined
-    ? read
-    : refuse(t('Line {line}: {reason}', { line: cut.line, reason: cut.message }));
-}
+export const refuseLine = (mistake: YamlLineProblem): YamlRead<never> => ({
+  ...refuse(inLine(mistake.line, mistake.message)),
+  mistake,
+});

@@ -6,7 +6,8 @@ import { must } from '../base/assert.ts';
 import { runProgram, say } from '../cli/program.ts';
 import { findExercise } from '../exercises/catalog.ts';
 import { checkExercise } from '../exercises/check-exercise.ts';
-import { readExerciseText } from '../exercises/exercise-file.ts';
+import { EXERCISE_FILE } from '../exercises/exercise-file.ts';
+import { readText } from '../scenes/format-text.ts';
 import { judgeRule } from '../exercises/referee.ts';
 import type { RuleVerdict } from '../exercises/verdict.ts';
 import { replayProblem } from '../storm/run/replays.ts';
@@ -32,7 +33,7 @@ async function problemOf({ kind }: RuleAnswerRow, verdict: RuleVerdict): Promise
 async function checkManual(): Promise<SceneFinding[]> {
   const [, yaml = ''] =
     /```yaml.*\n([^`]*)/.exec(readFileSync('src/manual/rules.md', 'utf8')) ?? [];
-  const read = readExerciseText(yaml);
+  const read = readText(EXERCISE_FILE, yaml);
   return read.ok ? checkExercise(read) : [{ ok: false, says: read.reason }];
 }
 

@@ -1,7 +1,8 @@
 // Tests playing a lesson in the page against a simulation whose messages arrive late.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { playScene as playInMemory } from '../../scenes/play-scene.ts';
-import { readScene } from '../../scenes/scene-reader.ts';
+import { SCENE_FILE } from '../../scenes/scene-reader.ts';
+import { readData } from '../../scenes/file-format.ts';
 import { SceneRun } from '../../scenes/scene-run.ts';
 import { RECORDING_FORMAT } from '../../sim/recording.ts';
 import { must } from '../../base/assert.ts';
@@ -82,7 +83,7 @@ const SCENE = {
 };
 
 async function playScene(framesLate: number, hurry: boolean): Promise<string> {
-  const read = readScene(SCENE);
+  const read = readData(SCENE_FILE, SCENE);
   if (!read.ok) throw new Error(read.problem.message);
   const { scene: on, session, caller } = await pageWith(framesLate);
   session.setSpeed('max');
@@ -117,7 +118,7 @@ test.each(['max', 3_100_000] as const)(
       { id: 'write', do: ['put ann 1', 'begin', 'put ann 2', 'commit'], say: 'Ann is written.' },
       { id: 'kill', do: ["kill {leader('r1')}", 'get ann'], say: 'Another store answers.' },
     ];
-    const read = readScene({ ...SCENE, format: 'loom/2', setup: ['put bob 1'], script });
+    const read = readData(SCENE_FILE, { ...SCENE, format: 'loom/2', setup: ['put bob 1'], script });
     if (!read.ok) throw new Error(read.problem.message);
     const { scene: on, session, caller } = await pageWith(1);
     session.setSpeed(speed);

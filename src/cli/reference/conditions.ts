@@ -5,7 +5,8 @@ import type { ClusterLab } from '../../lab/lab.ts';
 import { SCENES } from '../../lessons/catalogue.ts';
 import type { World } from '../../projections/state/world.ts';
 import { playScene } from '../../scenes/play-scene.ts';
-import { readScene } from '../../scenes/scene-reader.ts';
+import { SCENE_FILE } from '../../scenes/scene-reader.ts';
+import { readData } from '../../scenes/file-format.ts';
 import { blocks, code, codes, table, type ManualParts } from './markup.ts';
 
 interface RecordKind {
@@ -253,7 +254,10 @@ function section(title: string, { functions, sample, fields }: RecordKind, world
 
 /** Creates a sample cluster that is in the middle of a commit, so that it has locks, and adds a PD operator. */
 async function sampleLab(): Promise<ClusterLab> {
-  const read = readScene(SCENES.find(({ id }) => id === 'txn-two-keys'));
+  const read = readData(
+    SCENE_FILE,
+    SCENES.find(({ id }) => id === 'txn-two-keys'),
+  );
   if (!read.ok) throw new Error(read.problem.message);
   const { lab } = await playScene(read.scene, { steps: 3 });
   await lab.run('operator add remove-peer r1 s2');

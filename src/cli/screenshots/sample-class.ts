@@ -1,7 +1,8 @@
 // The fictional class in the gradebook's screenshot. Its hand-ins have real runs, rules and answers, which the page grades.
 
 import { must } from '../../base/assert.ts';
-import { keyOf, readAssignment, type Assignment, type Task } from '../../grading/assignment.ts';
+import { readData } from '../../scenes/file-format.ts';
+import { assignmentFormat, keyOf, type Assignment, type Task } from '../../grading/assignment.ts';
 import { writeAssignmentText } from '../../grading/assignment-text.ts';
 import { revisionOf } from '../../grading/challenge-revision.ts';
 import { lessonRevisionOf } from '../../grading/lesson-revision.ts';
@@ -55,7 +56,7 @@ const fileOf = (name: string, text: string): SampleFile => ({
 });
 
 function sampleAssignment(): Assignment {
-  const read = readAssignment(WEEK, LIBRARY);
+  const read = readData(assignmentFormat(LIBRARY), WEEK);
   if (!read.ok) throw new Error(read.reason);
   return read.assignment;
 }

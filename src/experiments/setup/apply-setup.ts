@@ -6,14 +6,14 @@ import { fieldOf } from '../../lab/syntax/field-path.ts';
 import { ownedText, type LocalizedText } from '../../language/authored.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { readYaml } from '../../scenes/yaml-text.ts';
-import { readExperiment, textsOfExperiment } from '../experiment-file.ts';
+import { EXPERIMENT_FILE, textsOfExperiment } from '../experiment-file.ts';
 import {
   variedIn,
   type ClusterTemplate,
   type Experiment,
   type VariedValue,
 } from '../experiment.ts';
-import { accepted, FieldError, refuseField } from '../field-error.ts';
+import { readData, accepted, FieldError, refuseField } from '../../scenes/file-format.ts';
 import { evaluateWith, fill } from '../placeholders.ts';
 import { settingValue } from '../point-cluster.ts';
 import { EXPERIMENT_FORMAT } from '../../lab/files/formats.ts';
@@ -31,16 +31,16 @@ const isSame = (one: unknown, other: unknown): boolean =>
 
 export function applySetup(original: Experiment, setup: Setup): SetupResult {
   try {
-    const read = readExperiment(fileOf(original, setup));
+    const read = readData(EXPERIMENT_FILE, fileOf(original, setup));
     if (read.ok) return read;
-    const { path = [], problem = read.reason } = read;
+    const { path, message } = read.problem;
     const knobs = knobsOf(original);
     const varied = setup.varied.map((row) => knobOf(knobs, row));
-    const reason = withSubject(path, problem, [...varied, ...knobs]);
+    const reason = withSubject(path, message, [...varied, ...knobs]);
     return { ok: false, field: `${path[0] ?? ''}`, reason };
   } catch (error) {
     if (!(error instanceof FieldError)) throw error;
-    return { ok: false, field: `${error.path[0] ?? ''}`, reason: error.message };
+    return { ok: false, field: `${error.problem.path[0] ?? ''}`, reason: error.message };
   }
 }
 
@@ -174,7 +174,7 @@ function inlineFixed<Data>(data: Data, fixed: readonly KnobChoice[]): Data {
 }
 
 function readSteps(text: string): unknown {
-  const read = readYaml<{ readonly steps: unknown }>(text, t('The list of steps'), (steps) => ({
+  const read = readYaml<{ readonly steps: unknown }>(text, { aliasesMax: 0 }, (steps) => ({
     ok: true,
     steps,
   }));

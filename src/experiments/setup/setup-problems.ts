@@ -3,7 +3,8 @@
 import { fieldOf, type FieldPath } from '../../lab/syntax/field-path.ts';
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
-import { readExperiment } from '../experiment-file.ts';
+import { EXPERIMENT_FILE } from '../experiment-file.ts';
+import { readData } from '../../scenes/file-format.ts';
 import { variedIn, type Experiment, type VariedValue } from '../experiment.ts';
 import { withUnit } from '../value-words.ts';
 import { FREE_NAME, variedName, type Knob } from './knobs.ts';
@@ -80,8 +81,8 @@ export function valueProblem(
   const { theory: _theory, ...fields } = file;
   const problemWith = (value: VariedValue): string | null => {
     const vary = { ...(fieldOf(file, 'vary') as object), [name]: [value] };
-    const read = readExperiment({ ...fields, vary });
-    return read.ok ? null : withSubject(read.path ?? [], read.problem ?? read.reason, []);
+    const read = readData(EXPERIMENT_FILE, { ...fields, vary });
+    return read.ok ? null : withSubject(read.problem.path, read.problem.message, []);
   };
   for (const value of values.filter((each) => !known.includes(each))) {
     const problem = problemWith(value);

@@ -1,6 +1,7 @@
 // Tests the form that changes an experiment’s setup, and the starter templates that it offers.
 import { expect, test } from 'vitest';
-import { readExperiment } from '../../experiments/experiment-file.ts';
+import { EXPERIMENT_FILE } from '../../experiments/experiment-file.ts';
+import { readData } from '../../scenes/file-format.ts';
 import { THIS_THREAD as threads } from '../../experiments/jobs.ts';
 import { runExperiment } from '../../experiments/run-experiment.ts';
 import { applySetup } from '../../experiments/setup/apply-setup.ts';
@@ -116,7 +117,7 @@ test.each([
 });
 
 test('a new experiment runs without edits', async () => {
-  const read = readExperiment({ ...newExperiment, seeds: 1 });
+  const read = readData(EXPERIMENT_FILE, { ...newExperiment, seeds: 1 });
   if (!read.ok) throw new Error(read.reason);
   const runs = await runExperiment(read.experiment, { threads });
   expect(runs).toMatchObject([{ isLate: false }, { isLate: false }, { isLate: false }]);

@@ -4,13 +4,14 @@
 import { expect, test } from 'vitest';
 import { whatIf } from '../../lab/what-if/what-if.ts';
 import { playScene } from '../../scenes/play-scene.ts';
-import { readScene } from '../../scenes/scene-reader.ts';
+import { SCENE_FILE } from '../../scenes/scene-reader.ts';
+import { readData } from '../../scenes/file-format.ts';
 import { STORIES } from './all.ts';
 
 test.each(STORIES.map((story) => [story.scene.id, story] as const))(
   '%s violates an invariant, but not once its safeguard is restored',
   async (_, { scene, guard, clue }) => {
-    const read = readScene(scene);
+    const read = readData(SCENE_FILE, scene);
     if (!read.ok) throw new Error(read.problem.message);
     // The clue must be followed by a question, because the investigation tools stay available while a question is open.
     const clueAt = scene.script.findIndex(({ id }) => id === clue.step);

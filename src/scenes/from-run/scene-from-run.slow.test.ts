@@ -13,7 +13,8 @@ import { failuresOf } from '../check-scene.ts';
 import { playScene } from '../play-scene.ts';
 import { sceneFromRun } from './scene-from-run.ts';
 import { readSceneLink, writeSceneLink } from '../scene-link.ts';
-import { readScene } from '../scene-reader.ts';
+import { SCENE_FILE } from '../scene-reader.ts';
+import { readData } from '../file-format.ts';
 import { readSceneText, writeSceneText } from '../scene-yaml.ts';
 import { startInMemory } from '../../lab/in-memory/in-memory.ts';
 
@@ -126,7 +127,7 @@ test('a run that cannot become a scene is rejected with a remedy', async () => {
 test('a scene’s setup is checked, runs unseen, and fails at its line', async () => {
   const step = { id: 'one', setup: ['join c2', 'wait 1s'], do: 'c2: get ann', say: 'Done.' };
   const source = { ...NAMED, format: 'loom/1', seed: 1, cluster: { stores: 3 }, script: [step] };
-  const read = readScene({ ...source, setup: ['put ann 1', 'wait until quiet()'] });
+  const read = readData(SCENE_FILE, { ...source, setup: ['put ann 1', 'wait until quiet()'] });
   if (!read.ok) throw new Error(read.problem.message);
   const { lab, steps } = await playScene(read.scene);
   expect(steps).toMatchObject([{ ok: true, lines: ['c2: get ann'] }]);
@@ -138,10 +139,10 @@ test('a scene’s setup is checked, runs unseen, and fails at its line', async (
   expect(replicaKey(world, replica!, { space: 'raw', key: 'ann' }, world.at).state).toBe('applied');
   const failed = await playScene({ ...read.scene, setup: ['wait 1s', 'restart s1'] });
   expect(failed.steps).toMatchObject([{ ok: false, id: null, place: 'setup[1]' }]);
-  expect(readScene({ ...source, setup: 'kill s9' })).toMatchObject({
+  expect(readData(SCENE_FILE, { ...source, setup: 'kill s9' })).toMatchObject({
     problem: { path: ['setup', 0] },
   });
   const goals = [{ text: 'Win.', when: 'true' }];
   const challenge = { task: 'Win.', solved: 'Won.', goals, allow: ['kill'], solution: [[]] };
-  expect(readScene({ ...source, challenge })).toMatchObject({ ok: true });
+  expect(readData(SCENE_FILE, { ...source, challenge })).toMatchObject({ ok: true });
 });

@@ -31,7 +31,8 @@ import {
   type SceneSource,
   type StepSource,
 } from '../scene-format.ts';
-import { readSceneData, STEPS_MAX } from '../scene-reader.ts';
+import { readData } from '../file-format.ts';
+import { SCENE_FILE, STEPS_MAX } from '../scene-reader.ts';
 import { clusterOf, failureWords, SceneRun } from '../scene-run.ts';
 
 export interface GeneratedScene {
@@ -74,7 +75,7 @@ export async function sceneFromRun(
   const miscount = countProblem(segments.length - 1);
   if (miscount !== null) return refuse(miscount);
   const head = { ...meanings, edition, ...headOf(recording, segments, view), id };
-  const blank = readSceneData({ ...head, title: id, script: [{ id, say: id }] });
+  const blank = readData(SCENE_FILE, { ...head, title: id, script: [{ id, say: id }] });
   if (!blank.ok) return blank;
   const plan = { edition, seed: head.seed, cluster: clusterOf(blank.scene) };
   const dryRun = await LessonDryRun.start(plan, dialect);
@@ -84,7 +85,7 @@ export async function sceneFromRun(
   const draft = await new Reenactment(segments, isAboutSteps, onProgress).search(dryRun);
   if (!draft.ok) return draft;
   const { setup, script } = draft;
-  const generated = readSceneData({
+  const generated = readData(SCENE_FILE, {
     ...head,
     title: title ?? titleOf(segments, isAboutSteps),
     ...(setup.length > 0 && { setup }),

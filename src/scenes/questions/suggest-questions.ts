@@ -6,7 +6,8 @@ import { paragraph } from '../../language/translate.ts';
 import { guessingProblems } from '../guessing.ts';
 import { literalText } from '../literal-text.ts';
 import type { Scene, SceneStep } from '../scene-format.ts';
-import { LONGEST_QUESTION, LONGEST_SAY, readScene } from '../scene-reader.ts';
+import { readData } from '../file-format.ts';
+import { SCENE_FILE, LONGEST_QUESTION, LONGEST_SAY } from '../scene-reader.ts';
 import type { SceneStepResult } from '../scene-run.ts';
 import { sceneText, stepWords } from '../scene-words.ts';
 import { PRIORITY, premisesOf, type DraftQuestion, type QuestionChoice } from './candidate.ts';
@@ -172,7 +173,7 @@ function inFairOrder(
     const options = rotated(ask.options, shift);
     const fields = { ...suggestion.fields, ask: { ...ask, options } };
     const script = scene.script.map((step, i) => (i === index ? { ...step, ...fields } : step));
-    const read = readScene({ ...scene, script });
+    const read = readData(SCENE_FILE, { ...scene, script });
     if (!read.ok) return [];
     if (guessingProblems(read.scene, answered).length <= known) return [{ ...suggestion, fields }];
   }

@@ -2,7 +2,8 @@
 // implementation being compared gets its own process, so that none pays for another's GC or JIT compilation.
 
 import { assert } from '../../base/assert.ts';
-import { readExperiment } from '../../experiments/experiment-file.ts';
+import { EXPERIMENT_FILE } from '../../experiments/experiment-file.ts';
+import { readData } from '../../scenes/file-format.ts';
 import { THIS_THREAD } from '../../experiments/jobs.ts';
 import { runExperiment } from '../../experiments/run-experiment.ts';
 import type * as Library from '../../package/library.ts';
@@ -44,7 +45,7 @@ async function throughLibrary(url: string, seeds: number): Promise<unknown[]> {
 }
 
 async function throughRunner(seeds: number): Promise<unknown[]> {
-  const read = readExperiment({
+  const read = readData(EXPERIMENT_FILE, {
     format: 'loom-experiment/1',
     id: 'short-runs',
     title: 'Short runs',

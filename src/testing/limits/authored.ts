@@ -2,8 +2,9 @@
 
 import { onTestFinished, vi } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { readExperimentText } from '../../experiments/experiment-text.ts';
-import { readAssignmentText } from '../../grading/assignment-text.ts';
+import { assignmentFormat } from '../../grading/assignment.ts';
+import { EXPERIMENT_FILE } from '../../experiments/experiment-file.ts';
+import { readText } from '../../scenes/format-text.ts';
 import { listCsv } from '../../grading/hand-in-list.ts';
 import { readHandIn, writeHandIn } from '../../grading/hand-in.ts';
 import { LIBRARY } from '../../lessons/library.ts';
@@ -25,7 +26,7 @@ const ONE_RUN = { ...SMALL_EXPERIMENT, vary: { $n: [1] }, seeds: 1 };
 const parseTrial =
   (fields: (size: number) => object): Trial =>
   (size) =>
-    refusalOf(readExperimentText(JSON.stringify({ ...ONE_RUN, ...fields(size) })));
+    refusalOf(readText(EXPERIMENT_FILE, JSON.stringify({ ...ONE_RUN, ...fields(size) })));
 
 const runningTrial =
   (fields: (size: number) => object): Trial =>
@@ -188,7 +189,7 @@ export const AUTHORED: Trials = {
     },
   },
   'Tasks in an assignment': {
-    file: (n) => refusalOf(readAssignmentText(assignmentText(n), LIBRARY)),
+    file: (n) => refusalOf(readText(assignmentFormat(LIBRARY), assignmentText(n))),
   },
   'Your own lessons in one browser': {
     async library(n) {

@@ -2,16 +2,18 @@
 // reproduce them. A result may gain fields, but never lose any.
 
 import { must } from '../../base/assert.ts';
-import { readExerciseText } from '../../exercises/exercise-file.ts';
+import { EXPERIMENT_FILE } from '../../experiments/experiment-file.ts';
+import { PUZZLE_FILE } from '../../puzzles/read-puzzle.ts';
+import { EXERCISE_FILE } from '../../exercises/exercise-file.ts';
+import { readFileLink } from '../../scenes/format-link.ts';
+import { readText } from '../../scenes/format-text.ts';
+import { readData } from '../../scenes/file-format.ts';
 import type { Exercise } from '../../exercises/exercise.ts';
-import { readExperimentLink } from '../../experiments/experiment-link.ts';
-import { readExperimentText } from '../../experiments/experiment-text.ts';
 import type { Experiment } from '../../experiments/experiment.ts';
 import { readAssignmentBody } from '../../grading/assignment-link.ts';
-import { readAssignmentText } from '../../grading/assignment-text.ts';
 import {
+  assignmentFormat,
   keyOf,
-  readAssignment,
   revisionNumber,
   type Assignment,
 } from '../../grading/assignment.ts';
@@ -29,8 +31,6 @@ import { readSceneLink } from '../../scenes/scene-link.ts';
 import { readSceneText } from '../../scenes/scene-yaml.ts';
 import { recordingOfScript } from '../../scenes/script-recording.ts';
 import { checkPuzzle } from '../../puzzles/judge-puzzle.ts';
-import { readPuzzleLink } from '../../puzzles/puzzle-link.ts';
-import { readPuzzleText } from '../../puzzles/read-puzzle.ts';
 import { endValues, playToEnd } from '../../schedules/runs/outcome.ts';
 import { planFrom, readScheduleLink } from '../../schedules/schedule-link.ts';
 import { checkLinearizable } from '../../sim/judges/linearizable.ts';
@@ -60,13 +60,14 @@ const OPENERS: Readonly<Record<string, Opener>> = {
   'loom/1': (text) => openLesson(accepted(readSceneText(text)).scene),
   'loom/2': (text) => openLesson(accepted(readSceneText(text)).scene),
   '#s=': (text) => openLesson(accepted(readSceneLink(text)).scene),
-  'loom-rule/1': (text) => exerciseFields(accepted(readExerciseText(text)).exercise),
+  'loom-rule/1': (text) => exerciseFields(accepted(readText(EXERCISE_FILE, text)).exercise),
   '#x=': openExerciseLink,
-  'loom-experiment/1': (text) => experimentResult(accepted(readExperimentText(text)).experiment),
-  '#e=': (text) => experimentResult(accepted(readExperimentLink(text)).experiment),
+  'loom-experiment/1': (text) =>
+    experimentResult(accepted(readText(EXPERIMENT_FILE, text)).experiment),
+  '#e=': (text) => experimentResult(accepted(readFileLink(EXPERIMENT_FILE, text)).experiment),
   '#t=': openScheduleLink,
-  'loom-puzzle/1': (text) => checkPuzzle(accepted(readPuzzleText(text)).puzzle),
-  '#p=': (text) => checkPuzzle(accepted(readPuzzleLink(text)).puzzle),
+  'loom-puzzle/1': (text) => checkPuzzle(accepted(readText(PUZZLE_FILE, text)).puzzle),
+  '#p=': (text) => checkPuzzle(accepted(readFileLink(PUZZLE_FILE, text)).puzzle),
   'loom-hand-in/1': challengeMarks,
   'loom-assignment/1': (text) => tasksOf(assignmentIn(text)),
   '#a=': (text) =>
@@ -140,7 +141,7 @@ async function openScheduleLink(link: string): Promise<object> {
 }
 
 const assignmentIn = (text = ''): Assignment =>
-  accepted(readAssignmentText(text, LIBRARY)).assignment;
+  accepted(readText(assignmentFormat(LIBRARY), text)).assignment;
 
 const tasksOf = ({ id, tasks }: Assignment): object => ({ id, tasks: tasks.map(keyOf).join(' ') });
 
@@ -187,7 +188,7 @@ async function openScormState(text: string, samples: Samples): Promise<object> {
  * change.
  */
 function openPlan(data: unknown): object {
-  const { assignment } = accepted(readAssignment(data, LIBRARY));
+  const { assignment } = accepted(readData(assignmentFormat(LIBRARY), data));
   const planned = plannedRevisions(assignment.id)[revisionNumber(assignment) - 1];
   return tasksOf(must(planned, `the plan ${assignment.id}`));
 }

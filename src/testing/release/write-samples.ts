@@ -1,7 +1,8 @@
 // Creates a small sample of each storage format, using the same code as the page and the command line.
 
 import { must } from '../../base/assert.ts';
-import { readExperiment } from '../../experiments/experiment-file.ts';
+import { EXPERIMENT_FILE } from '../../experiments/experiment-file.ts';
+import { readData } from '../../scenes/file-format.ts';
 import { writeExperimentLink } from '../../experiments/experiment-link.ts';
 import { writeExperimentText } from '../../experiments/experiment-text.ts';
 import { writeAssignmentLink } from '../../grading/assignment-link.ts';
@@ -21,8 +22,7 @@ import { playScene } from '../../scenes/play-scene.ts';
 import { writeSceneLink } from '../../scenes/scene-link.ts';
 import { readSceneText, writeSceneText } from '../../scenes/scene-yaml.ts';
 import { recordingOfScript } from '../../scenes/script-recording.ts';
-import { puzzleFragment } from '../../puzzles/puzzle-link.ts';
-import { writePuzzleText } from '../../puzzles/read-puzzle.ts';
+import { puzzleFragment, writePuzzleText } from '../../puzzles/read-puzzle.ts';
 import { scheduleFragment } from '../../schedules/schedule-link.ts';
 import { operationHistoryOf, operationHistoryText } from '../../sim/judges/operation-history.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
@@ -151,7 +151,7 @@ function lessonSamples(): Samples {
 }
 
 function experimentSamples(): Samples {
-  const { experiment } = accepted(readExperiment(CUSTOM_EXPERIMENT));
+  const { experiment } = accepted(readData(EXPERIMENT_FILE, CUSTOM_EXPERIMENT));
   return {
     'experiment.yaml': writeExperimentText(experiment),
     'experiment-link.txt': accepted(writeExperimentLink(experiment)).fragment,

@@ -3,12 +3,12 @@
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
-import { SCENE_LINK_LENGTH_MAX } from '../../scenes/scene-link.ts';
+import { FILE_LINK_LENGTH_MAX, readFileLink } from '../../scenes/format-link.ts';
+import { readText } from '../../scenes/format-text.ts';
 import { puzzleNamed, PUZZLES } from '../../puzzles/built-in.ts';
-import { PUZZLE_MARK, puzzleFragment, readPuzzleLink } from '../../puzzles/puzzle-link.ts';
 import { puzzleTitle } from '../../puzzles/puzzle-words.ts';
 import type { Puzzle } from '../../puzzles/puzzle.ts';
-import { readPuzzleText, writePuzzleText } from '../../puzzles/read-puzzle.ts';
+import { puzzleFragment, PUZZLE_FILE, writePuzzleText } from '../../puzzles/read-puzzle.ts';
 import { print } from '../navigation/address.ts';
 import { navigate, oncePerVisit } from '../navigation/navigate.ts';
 import { copy, offerFileInstead } from '../platform/copy.ts';
@@ -19,8 +19,9 @@ import { download } from './report-and-save.ts';
 export type FoundPuzzle = Read<{ readonly puzzle: Puzzle }>;
 
 async function find(source: string): Promise<FoundPuzzle> {
-  if (source.startsWith(PUZZLE_MARK)) return readPuzzleLink(source);
-  if (/[/.]/.test(source)) return readBeside(source, 'puzzle', readPuzzleText);
+  if (source.startsWith(PUZZLE_FILE.mark)) return readFileLink(PUZZLE_FILE, source);
+  if (/[/.]/.test(source))
+    return readBeside(source, 'puzzle', (text) => readText(PUZZLE_FILE, text));
   const puzzle = source === '' ? PUZZLES[0] : puzzleNamed(source);
   if (puzzle !== undefined) return { ok: true, puzzle };
   return refuse(
@@ -49,7 +50,7 @@ export const savePuzzle = (puzzle: Puzzle, typed?: string): void =>
 export function copyPuzzleLink(puzzle: Puzzle): void {
   const source = sourceOf(puzzle);
   const save = (): void => savePuzzle(puzzle);
-  if (source.length > SCENE_LINK_LENGTH_MAX)
+  if (source.length > FILE_LINK_LENGTH_MAX)
     return offerFileInstead(t('This puzzle is too long for a link. Share it as a file.'), save);
   void copy({
     text: addressOf(print({ screen: 'puzzle', source })),

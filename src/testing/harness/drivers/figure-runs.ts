@@ -3,14 +3,14 @@
 
 import { must } from '../../../base/assert.ts';
 import type { ClusterLab } from '../../../lab/lab.ts';
-import { problemWords } from '../../../lab/syntax/field-path.ts';
+import { SCENE_FILE } from '../../../scenes/scene-reader.ts';
+import { readData } from '../../../scenes/file-format.ts';
 import { SCRIPTED } from '../../../lessons/catalogue.ts';
 import type { FigureOptions } from '../../../projections/pictures/figures/kit/figure.ts';
 import { isDrawnFrom, type FigureRun } from '../../../projections/pictures/figures/kit/run.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
 import { type SceneSource, type Scene, type StepTry } from '../../../scenes/scene-format.ts';
 import { figureRequestOf, shownParts, pictureOf } from '../../../scenes/scene-picture.ts';
-import { readScene } from '../../../scenes/scene-reader.ts';
 import { withMove, withRecordsBefore, type HandleMove } from '../../../scenes/scene-try.ts';
 import { startTry, type TryPlayer } from '../../../scenes/try-player.ts';
 import { memoryHosts } from '../../../sim/memory-hosts.ts';
@@ -32,8 +32,8 @@ export interface ShownFigure {
 }
 
 export function sceneOf(source: unknown): Scene {
-  const read = readScene(source);
-  if (!read.ok) throw new Error(problemWords(read.problem, source));
+  const read = readData(SCENE_FILE, source);
+  if (!read.ok) throw new Error(read.reason);
   return read.scene;
 }
 

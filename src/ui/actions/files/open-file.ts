@@ -3,7 +3,8 @@
 
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import { experimentFragment } from '../../../experiments/experiment-link.ts';
-import { readExperimentText } from '../../../experiments/experiment-text.ts';
+import { EXPERIMENT_FILE } from '../../../experiments/experiment-file.ts';
+import { readText } from '../../../scenes/format-text.ts';
 import type { Read } from '../../../lab/recording/recording-format.ts';
 import { readAnySchedule } from '../../../schedules/notation/read-schedule.ts';
 import { navigate } from '../../navigation/navigate.ts';
@@ -36,7 +37,7 @@ const openExercise: Opener = (text) =>
 
 /** An experiment is not stored, because its URL contains all of it. */
 const openExperimentText: Opener = (text) =>
-  openIfRead(readExperimentText(text), ({ experiment }) =>
+  openIfRead(readText(EXPERIMENT_FILE, text), ({ experiment }) =>
     navigate({ screen: 'experiment', source: experimentFragment(experiment) }),
   );
 

@@ -1,11 +1,9 @@
 // Loads the experiment that a URL refers to, and saves or shares an experiment as a file or link.
 
-import { readExperiment, reworded } from '../../../experiments/experiment-file.ts';
-import {
-  EXPERIMENT_MARK,
-  readExperimentLink,
-  writeExperimentLink,
-} from '../../../experiments/experiment-link.ts';
+import { readFileLink } from '../../../scenes/format-link.ts';
+import { readData } from '../../../scenes/file-format.ts';
+import { EXPERIMENT_FILE, reworded } from '../../../experiments/experiment-file.ts';
+import { writeExperimentLink } from '../../../experiments/experiment-link.ts';
 import type { Experiment } from '../../../experiments/experiment.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
@@ -26,7 +24,7 @@ export const isBuiltIn = (experiment: Experiment): boolean =>
   builtInExperiment(experiment.id)?.file === experiment.file;
 
 function experimentNamed(name: string): FoundExperiment {
-  if (name === newExperiment.id) return readExperiment(newExperiment);
+  if (name === newExperiment.id) return readData(EXPERIMENT_FILE, newExperiment);
   const experiment = builtInExperiment(name);
   if (experiment !== null) return { ok: true, experiment };
   return refuse(
@@ -38,10 +36,10 @@ function experimentNamed(name: string): FoundExperiment {
 }
 
 async function find(source: string): Promise<FoundExperiment> {
-  if (source.startsWith(EXPERIMENT_MARK)) return readExperimentLink(source);
+  if (source.startsWith(EXPERIMENT_FILE.mark)) return readFileLink(EXPERIMENT_FILE, source);
   if (!/[/.]/.test(source)) return experimentNamed(source);
   return readBeside(source, 'experiment', async (text) =>
-    (await import('../../../experiments/experiment-text.ts')).readExperimentText(text),
+    (await import('../../../scenes/format-text.ts')).readText(EXPERIMENT_FILE, text),
   );
 }
 

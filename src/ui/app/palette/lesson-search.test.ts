@@ -2,7 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { ITEMS } from '../../../lessons/road.ts';
-import { readScene } from '../../../scenes/scene-reader.ts';
+import { SCENE_FILE } from '../../../scenes/scene-reader.ts';
+import { readData } from '../../../scenes/file-format.ts';
 import { TextIndex } from '../search/text-search.ts';
 import { builtInLessons, customLessons } from './lesson-search.ts';
 
@@ -84,7 +85,7 @@ test('a custom lesson is found by a word in one of its answers', () => {
     { id: 'b', text: 'No' },
   ];
   const ask = { question: 'Is it lost?', options, answer: "true ? 'b' : 'a'", rule: 'Nothing is.' };
-  const read = readScene({
+  const read = readData(SCENE_FILE, {
     format: 'loom/1',
     id: 'mine',
     title: 'Mine',

@@ -2,7 +2,8 @@
 // @ci
 import { expect, test } from 'vitest';
 import { experimentFragment } from '../../../experiments/experiment-link.ts';
-import { readExperimentText } from '../../../experiments/experiment-text.ts';
+import { EXPERIMENT_FILE } from '../../../experiments/experiment-file.ts';
+import { readText } from '../../../scenes/format-text.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { headlineOf, lastCommands, queryOf } from '../../../testing/dom/learner-page.ts';
@@ -32,7 +33,7 @@ ask:
 `;
 
 function openExperiment(text = SUMS): Promise<DomPage> {
-  const read = readExperimentText(text);
+  const read = readText(EXPERIMENT_FILE, text);
   if (!read.ok) throw new Error(read.reason);
   return openPage(`?storage=memory${experimentFragment(read.experiment)}`);
 }
@@ -179,7 +180,7 @@ test('each field of the setup reaches the file and the new experiment', async ()
   const text = await page.downloads[0]!.text();
   expect(text).toMatch(/stores: 1.*network\.jitter.*get ann/s);
   expect(text).not.toContain('disk.fsync');
-  expect(readExperimentText(text)).toMatchObject({
+  expect(readText(EXPERIMENT_FILE, text)).toMatchObject({
     experiment: {
       x: { values: [40, 60] },
       series: { values: [1, 2] },
@@ -209,7 +210,7 @@ test('a value in the steps and a typed measure reach the script, without the old
   await page.click('Save as a file');
   const text = await page.downloads[0]!.text();
   expect(text).toContain('put ann {{$x}}');
-  expect(readExperimentText(text)).toMatchObject({
+  expect(readText(EXPERIMENT_FILE, text)).toMatchObject({
     experiment: {
       x: { label: 'Deposit', unit: 'coins' },
       measures: [{ value: '2 * $x', unit: '' }],

@@ -10,14 +10,16 @@ import { LIBRARY } from '../../../lessons/library.ts';
 import { isSuperseded } from '../../../lessons/plan-copies.ts';
 import type { Meeting } from '../../../lessons/plans.ts';
 import { assignmentOf } from '../../../lessons/schedule.ts';
-import { readAssignmentText, writeAssignmentText } from '../../../grading/assignment-text.ts';
+import { readText } from '../../../scenes/format-text.ts';
+import { readData } from '../../../scenes/file-format.ts';
+import { writeAssignmentText } from '../../../grading/assignment-text.ts';
 import {
+  assignmentFormat,
   assignmentData,
   assignmentTitle,
   fileNameOf,
   keyOf,
   pointsOf,
-  readAssignment,
   readCustomPuzzle,
   revisionNumber,
   storageNameOf,
@@ -41,7 +43,7 @@ import { explainedByKind, SCENE_KINDS } from '../../../lab/files/wrong-kind.ts';
 import { peekAtFile, readChosen } from '../../platform/file-text.ts';
 
 const stored = storedCollection<Assignment>('assignment', (text, name) => {
-  const read = readAssignment(parseJson(text), LIBRARY);
+  const read = readData(assignmentFormat(LIBRARY), parseJson(text));
   if (!read.ok) return { ...read, name };
   return { ok: true, value: read.assignment };
 });
@@ -179,10 +181,9 @@ export async function openAssignmentFiles(files: readonly File[]): Promise<Assig
   const read =
     fileKindOf(text) === 'class-file'
       ? readClassAssignment(text, LIBRARY)
-      : readAssignmentText(
+      : readText(
+          assignmentFormat(LIBRARY, (path) => texts.get(path.replace(/^.*[/\\]/, '')) ?? null),
           text,
-          LIBRARY,
-          (path) => texts.get(path.replace(/^.*[/\\]/, '')) ?? null,
         );
   if (!read.ok) return refuse(`${name}: ${read.reason}`);
   const withheld = withheldProblem(read.assignment.tasks);

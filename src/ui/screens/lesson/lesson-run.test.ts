@@ -2,11 +2,12 @@
 
 import { expect, test } from 'vitest';
 import { elect } from '../../../lessons/scenes/elect.ts';
-import { readScene } from '../../../scenes/scene-reader.ts';
+import { SCENE_FILE } from '../../../scenes/scene-reader.ts';
+import { readData } from '../../../scenes/file-format.ts';
 import type { StepDone } from '../../../scenes/scene-run.ts';
 import { hasReachedEnd, missesOf, NEW_RUN, runAfter, type RunState } from './lesson-run.ts';
 
-const read = readScene(elect);
+const read = readData(SCENE_FILE, elect);
 if (!read.ok) throw new Error(read.problem.message);
 const { scene } = read;
 

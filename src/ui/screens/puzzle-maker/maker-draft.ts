@@ -6,7 +6,8 @@ import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
 import { txnsOf, type Schedule } from '../../../schedules/notation/schedule.ts';
 import { puzzleNamed } from '../../../puzzles/built-in.ts';
 import { printHazard, type Hazard, type Puzzle } from '../../../puzzles/puzzle.ts';
-import { puzzleData, readPuzzle, type PuzzleRead } from '../../../puzzles/read-puzzle.ts';
+import { readData } from '../../../scenes/file-format.ts';
+import { PUZZLE_FILE, puzzleData, type PuzzleRead } from '../../../puzzles/read-puzzle.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import type { Mode } from '../../../sim/mark.ts';
 import { PUZZLE_FORMAT } from '../../../lab/files/formats.ts';
@@ -74,7 +75,7 @@ export function readDraft(
   const { breaksWith, avoid, ...allow } = rules;
   // Drop goals that refer to a transaction that has since been removed from the schedule.
   const offered = hazardsIn(plan.schedule).map(printHazard);
-  return readPuzzle({
+  return readData(PUZZLE_FILE, {
     ...(edited && puzzleData(edited)),
     format: PUZZLE_FORMAT,
     id: edited?.id ?? idOf(mainText(texts.title)),

@@ -81,7 +81,7 @@ function useSearch(draft: PuzzleRead): Search {
 }
 
 function statusOf({ draft, progress, found, error }: Search): [words: string, tone?: string] {
-  if (!draft.ok) return [draft.problem ?? draft.reason, 'fault'];
+  if (!draft.ok) return [draft.problem.message, 'fault'];
   if (error !== undefined) return [t('The runs stopped: {problem}', { problem: error }), 'fault'];
   if (found?.fix)
     return [

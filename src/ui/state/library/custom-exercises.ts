@@ -1,14 +1,12 @@
 // Stores teachers' custom rule exercises, from a file, a link or the server.
 
 import { findExercise, builtInExercises } from '../../../exercises/catalog.ts';
-import {
-  exerciseIn,
-  readExerciseText,
-  type ExerciseFile,
-} from '../../../exercises/exercise-file.ts';
+import { fragmentOf } from '../../../scenes/format-link.ts';
+import { readText } from '../../../scenes/format-text.ts';
+import { EXERCISE_FILE, exerciseIn, type ExerciseFile } from '../../../exercises/exercise-file.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import { exerciseFileOf } from '../../../grading/custom-rule.ts';
-import { readBody, writeBody } from '../../../lab/recording/link-body.ts';
+import { readBody } from '../../../lab/recording/link-body.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import type { RuleTask } from '../../../grading/assignment.ts';
 import { t } from '../../../language/translate.ts';
@@ -22,10 +20,8 @@ type CustomExercise = WithText<ExerciseFile>;
 
 export type ExerciseLookup = Read<{ readonly exercise: Exercise }>;
 
-const FRAGMENT_PREFIX = '#x=';
-
 export const storedExercises = storedFiles<ExerciseFile>('exercise', {
-  read: readExerciseText,
+  read: (text) => readText(EXERCISE_FILE, text),
   nameOf: ({ exercise }) => exercise.name,
   titleOf: ({ file }) => exerciseIn(file).title,
   renamed: ({ text, file }, name) =>
@@ -74,8 +70,9 @@ export const exerciseTitle = (name: string): string | null =>
 export async function exerciseAt(nameOrPath: string, fragment: string): Promise<ExerciseLookup> {
   const builtIn = findExercise(nameOrPath);
   if (builtIn !== null) return { ok: true, exercise: builtIn };
-  if (fragment.startsWith(FRAGMENT_PREFIX)) {
-    const body = readBody(fragment.slice(FRAGMENT_PREFIX.length), 'exercise');
+  if (fragment.startsWith(EXERCISE_FILE.mark)) {
+    // The link holds the file's text, which is stored with its comments.
+    const body = readBody(fragment.slice(EXERCISE_FILE.mark.length), 'exercise');
     if (!body.ok) return body;
     return storeExercise(typeof body.content === 'string' ? body.content : '');
   }
@@ -99,6 +96,6 @@ export function exerciseAddress({ name }: Exercise, answer: string): string {
   const query = new URLSearchParams({ rule: name, ...(answer !== '' && { answer }) });
   const custom = customNamed(name);
   return addressOf(
-    `?${query}${custom === undefined ? '' : FRAGMENT_PREFIX + writeBody(JSON.stringify(custom.text))}`,
+    `?${query}${custom === undefined ? '' : fragmentOf(EXERCISE_FILE, JSON.stringify(custom.text))}`,
   );
 }

@@ -3,12 +3,13 @@
 import { t } from '../../../language/translate.ts';
 import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
-import { readPuzzleText } from '../../../puzzles/read-puzzle.ts';
+import { PUZZLE_FILE } from '../../../puzzles/read-puzzle.ts';
+import { readText } from '../../../scenes/format-text.ts';
 import { rewritePuzzleText } from '../../../puzzles/rewrite-puzzle.ts';
 import { storedFiles } from './stored-files.ts';
 
 export const storedPuzzles = storedFiles<{ readonly puzzle: Puzzle }>('puzzle', {
-  read: readPuzzleText,
+  read: (text) => readText(PUZZLE_FILE, text),
   nameOf: ({ puzzle }) => puzzle.id,
   titleOf: ({ puzzle }) => puzzleTitle(puzzle),
   renamed: ({ text, puzzle }, id) => rewritePuzzleText(text, { ...puzzle, id }),

@@ -8,7 +8,8 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { BUILT_IN } from '../../../lessons/catalogue.ts';
 import { forClass, lacksSolution } from '../../../scenes/for-students.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { readScene } from '../../../scenes/scene-reader.ts';
+import { SCENE_FILE } from '../../../scenes/scene-reader.ts';
+import { readData } from '../../../scenes/file-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { writeSceneText } from '../../../scenes/scene-yaml.ts';
 import { NEWEST_EDITION } from '../../../tikv/editions.ts';
@@ -88,7 +89,7 @@ export const withCustomId = (scene: Scene): Scene => withId(scene, customIdFor(s
 
 function isBuiltIn(scene: Scene): boolean {
   const source = BUILT_IN.find(({ id }) => id === scene.id);
-  const builtIn = source === undefined ? null : readScene(source);
+  const builtIn = source === undefined ? null : readData(SCENE_FILE, source);
   // Ignore the engine version (edition), so that a copy saved by an earlier release still counts as the built-in scene.
   return builtIn?.ok === true && isSameScene(builtIn.scene, { ...scene, edition: NEWEST_EDITION });
 }

@@ -3,11 +3,11 @@
 // because copying them could exceed the quota, and each stays until its lesson is edited or removed.
 
 import { isRecord } from '../../../base/plain.ts';
-import { problemWords } from '../../../lab/syntax/field-path.ts';
+import { SCENE_FILE } from '../../../scenes/scene-reader.ts';
+import { readData } from '../../../scenes/file-format.ts';
 import { inLanguage, isText } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
 import { lacksSolution } from '../../../scenes/for-students.ts';
-import { readScene } from '../../../scenes/scene-reader.ts';
 import { writeSceneText } from '../../../scenes/scene-yaml.ts';
 import type { ItemRead } from '../../platform/stored-collection.ts';
 import {
@@ -37,11 +37,11 @@ const timeIn = (name: string): number => Number.parseInt(name, 36) || 0;
 
 /** Gives a parsed copy the text that the editor would have shown for it. */
 export function migrateParsedLesson(data: unknown, name: string): ItemRead<ParsedVersion> {
-  const read = readScene(data);
+  const read = readData(SCENE_FILE, data);
   if (!read.ok) {
     const title = isRecord(data) ? data['title'] : null;
     const shown = isText(title) ? inLanguage(title).slice(0, 80) : t('Lesson data');
-    return { ok: false, name: shown, reason: problemWords(read.problem, data) };
+    return { ok: false, name: shown, reason: read.reason };
   }
   const { scene } = read;
   const text = writeSceneText(scene);

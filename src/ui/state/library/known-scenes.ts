@@ -2,7 +2,8 @@
 
 import { useMemo, useState } from 'react';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { readSceneData } from '../../../scenes/scene-reader.ts';
+import { SCENE_FILE } from '../../../scenes/scene-reader.ts';
+import { readData } from '../../../scenes/file-format.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import { BUILT_IN, SCENE_GROUPS, SCENES } from '../../../lessons/catalogue.ts';
 import { readBuiltIn } from '../../../lessons/read-built-in.ts';
@@ -18,7 +19,7 @@ export function sceneNamed(id: string): Read<{ readonly scene: Scene }> {
   if (custom?.scene) return { ok: true, scene: custom.scene };
   if (custom !== undefined) return refuse(mistakeWords(lessonTitle(custom)));
   const source = BUILT_IN.find((each) => each.id === id);
-  if (source !== undefined) return readSceneData(source);
+  if (source !== undefined) return readData(SCENE_FILE, source);
   const known = series(SCENES.map((each) => each.id));
   return refuse(
     t('There is no scene `{id}`. Use one of: {known}.', { id: id.slice(0, 40), known }),

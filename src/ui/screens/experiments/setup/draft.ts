@@ -1,9 +1,8 @@
 // Holds a student's edits in the "Change the setup" dialog. The form and the script are two views of one draft.
 
-import {
-  readExperimentText,
-  writeExperimentText,
-} from '../../../../experiments/experiment-text.ts';
+import { EXPERIMENT_FILE } from '../../../../experiments/experiment-file.ts';
+import { readText } from '../../../../scenes/format-text.ts';
+import { writeExperimentText } from '../../../../experiments/experiment-text.ts';
 import type { Experiment } from '../../../../experiments/experiment.ts';
 import { applySetup } from '../../../../experiments/setup/apply-setup.ts';
 import { setupOf, type Setup } from '../../../../experiments/setup/setup.ts';
@@ -28,7 +27,9 @@ export const draftOf = (experiment: Experiment, tab: SetupDraft['tab']): SetupDr
     : { tab, text: writeExperimentText(experiment) };
 
 export const readDraft = (draft: SetupDraft): DraftRead =>
-  draft.tab === 'form' ? applySetup(draft.original, draft.setup) : readExperimentText(draft.text);
+  draft.tab === 'form'
+    ? applySetup(draft.original, draft.setup)
+    : readText(EXPERIMENT_FILE, draft.text);
 
 /** Converts the draft for the given tab. An invalid draft cannot be converted, so it stays on its current tab. */
 export function draftIn(tab: SetupDraft['tab'], draft: SetupDraft): SetupDraft {
