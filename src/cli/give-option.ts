@@ -1,8 +1,9 @@
 // Parses `loom grade --give FILE=STUDENT`, which assigns a submission to a student, as the page's gradebook can.
 
-import { handInKey, type Decisions } from '../grading/attribution.ts';
+import { handInKey } from '../grading/attribution.ts';
 import { locationWords } from '../grading/files/location.ts';
 import type { Gradebook } from '../grading/gradebook.ts';
+import { completePartialName, type StoredDecisions } from '../grading/stored-decisions.ts';
 import { usageError } from './exit-error.ts';
 
 export const GIVE_ADVICE =
@@ -12,7 +13,7 @@ export const GIVE_ADVICE =
 export function parseGiveOptions(
   given: readonly string[],
   { outcomes, roster }: Gradebook,
-): Decisions {
+): StoredDecisions {
   const decisions = new Map<string, string>();
   for (const text of given) {
     const [, file = '', student = ''] = /^(.*\S)\s*=\s*(\S.*)$/.exec(text) ?? [];
@@ -24,7 +25,7 @@ export function parseGiveOptions(
       throw usageError(
         `--give: There is no hand-in ${file}. Write it as the column \`file\` does.`,
       );
-    if (roster.named(student) === null)
+    if ((roster.named(student) ?? completePartialName(student, roster)) === null)
       throw usageError(
         `--give: There is no student ${student}. Use an email address or ID from the roster, or a name from the table.`,
       );

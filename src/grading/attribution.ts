@@ -7,8 +7,16 @@ import { locationWords } from './files/location.ts';
 import { nameKey } from './names.ts';
 import { accountOf, nameOfLocation, only, type Roster } from './roster.ts';
 
-/** The teacher's manual matches of submissions to students. They are stored in the browser, so the key format must not change. */
-export type Decisions = ReadonlyMap<string, string>;
+/** A teacher's manual match of a submission or a sender to a student. */
+export interface Decision {
+  /** The student's key in the roster. */
+  readonly student: string;
+  /** The key under which the decision is stored. Undoing the decision removes that one. */
+  readonly storedKey: string;
+}
+
+/** Decisions by `handInKey` or `senderKey`. */
+type Decisions = ReadonlyMap<string, Decision>;
 
 /** A group of submissions whose student the teacher has to identify. */
 export interface UnknownSender {
@@ -27,14 +35,17 @@ export const handInKey = (entry: GradeEntry): string =>
 
 const givenName = ({ owner, by }: GradeEntry): string => owner?.name || by || owner?.email || '';
 
+export const senderName = (entry: GradeEntry): string =>
+  givenName(entry) || entry.owner?.id || nameOfLocation(entry);
+
 /** The key for a teacher's decision about a sender, which also applies to their later submissions. */
-function senderKey(entry: GradeEntry, account = accountOf(entry.owner)): string {
+export function senderKey(entry: GradeEntry, account = accountOf(entry.owner)): string {
   const name = givenName(entry);
   return name === '' ? inEnglish(() => locationWords(entry)) : `${nameKey(name)} ${account}`;
 }
 
 export class Attribution {
-  /** For each entry that was matched by a teacher's decision, the key of that decision. */
+  /** For each entry that was matched by a teacher's decision, the stored key of that decision. */
   readonly decidedBy = new Map<GradeEntry, string>();
   readonly #roster: Roster;
   readonly #decisions: Decisions;
@@ -66,7 +77,7 @@ export class Attribution {
       this.#applyDecision(entry, handInKey(entry)) ?? (this.#isContested(entry) ? null : apparent);
     if (student !== null) return student;
     const { names } = this.#roster;
-    const name = givenName(entry) || entry.owner?.id || nameOfLocation(entry);
+    const name = senderName(entry);
     const matches = names.fitting(name);
     const isAmbiguous = apparent !== null || matches.length > 1;
     const keyOfSender = senderKey(entry);
@@ -76,10 +87,7 @@ export class Attribution {
       const unknown = { key, name, suggestion: null, namesakes: matches, isStray: false };
       return this.#applyDecision(entry, key) ?? unknown;
     }
-    // Earlier releases stored decisions without the sender's email address.
-    const decided =
-      this.#applyDecision(entry, keyOfSender) ??
-      this.#applyDecision(entry, senderKey(entry, entry.owner?.id));
+    const decided = this.#applyDecision(entry, keyOfSender);
     if (decided !== null) return decided;
     // Without an account, several entries under one name may be from different people, so each needs its own decision.
     const key = hasAccount || this.#sentBy.get(keyOfSender) === 1 ? keyOfSender : handInKey(entry);
@@ -94,9 +102,9 @@ export class Attribution {
   }
 
   #applyDecision(entry: GradeEntry, key: string): string | null {
-    const student = this.#roster.named(this.#decisions.get(key) ?? '');
-    if (student !== null) this.decidedBy.set(entry, key);
-    return student;
+    const decision = this.#decisions.get(key);
+    if (decision !== undefined) this.decidedBy.set(entry, decision.storedKey);
+    return decision?.student ?? null;
   }
 
   /**

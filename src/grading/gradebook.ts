@@ -5,7 +5,7 @@ import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { inEnglish, t } from '../language/translate.ts';
 import { must } from '../base/assert.ts';
 import { keyOf, revisionNumber, type Assignment, type Task } from './assignment.ts';
-import { Attribution, type Decisions, type UnknownSender } from './attribution.ts';
+import { Attribution, type UnknownSender } from './attribution.ts';
 import { REVIEW_KINDS, REVIEW_ORDER, type ReviewNote, type ReviewKind } from './review-notes.ts';
 import {
   creditOf,
@@ -27,6 +27,7 @@ import { readFailure } from './files/read-failure.ts';
 import { isFullName, nameKey, resembles, seedFor } from './names.ts';
 import { gatherRoster, isSummary, Roster, resolveForwarders, type Student } from './roster.ts';
 import { percentOf } from './score-sheet.ts';
+import { migrateDecisions, type StoredDecisions } from './stored-decisions.ts';
 import { suggestsChange } from './task-change.ts';
 
 export interface GradeCell {
@@ -133,14 +134,18 @@ export function gradebookOf(
   currentAssignment: Assignment,
   received: readonly GradeEntry[],
   rosterRows: readonly Student[],
-  decisions: Decisions = new Map(),
+  decisions: StoredDecisions = new Map(),
 ): Gradebook {
   // Drop roster rows that look like a spreadsheet's summary, such as `Total`, unless someone of that name handed in work.
   const summaryRows = rosterRows.filter((row) => isSummary(row) && !hasHandedIn(row, received));
   const people = rosterRows.filter((row) => !summaryRows.includes(row));
   const entries = resolveForwarders(received, people);
   const roster = new Roster(people.length > 0 ? people : gatherRoster(entries));
-  const attribution = new Attribution(entries, roster, decisions);
+  const attribution = new Attribution(
+    entries,
+    roster,
+    migrateDecisions(decisions, entries, roster),
+  );
   const revisions = revisionsIn(entries);
   const [assignment = currentAssignment] = revisions;
   const newRow = (name: string, unknown: GradeRow['unknown']): GradeRow => ({

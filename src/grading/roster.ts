@@ -275,13 +275,8 @@ export class Roster {
   named(handle: string): string | null {
     if (this.students.has(handle)) return handle;
     const known = this.#byEmail.get(handle.toLowerCase()) ?? this.#byId.get(handle);
-    // Also match aliases and single cells, because earlier releases saved the teacher's decisions under partial names.
-    const goesBy = (student: string): boolean => {
-      const { aliases = [], columns = [] } = this.students.get(student) ?? {};
-      const cells = columns.map(([, cell]) => cell);
-      return [this.labelOf(student), ...aliases, ...cells].includes(handle);
-    };
-    return known ?? only(this.names.fitting(handle.replace(/ \(.*\)$/, '')).filter(goesBy));
+    const hasLabel = (student: string): boolean => this.labelOf(student) === handle;
+    return known ?? only(this.names.fitting(handle.replace(/ \(.*\)$/, '')).filter(hasLabel));
   }
 
   /**

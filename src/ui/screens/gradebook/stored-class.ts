@@ -3,7 +3,7 @@
 
 import { isRecord } from '../../../base/plain.ts';
 import type { Assignment } from '../../../grading/assignment.ts';
-import type { Decisions } from '../../../grading/attribution.ts';
+import type { StoredDecisions } from '../../../grading/stored-decisions.ts';
 import type { RosterLayout } from '../../../grading/roster.ts';
 import { t } from '../../../language/translate.ts';
 import { showNotice } from '../../platform/notices.ts';
@@ -17,7 +17,7 @@ export interface SavedClass {
   /** The heading of the column that the teacher chose for the grades, by assignment id. */
   readonly gradeHeadings: ReadonlyMap<string, string>;
   /** The teacher's manual matches of submissions to students. */
-  readonly decisions: Decisions;
+  readonly decisions: StoredDecisions;
 }
 
 /** The fields are `assignment`, `roster`, `heading:ASSIGNMENT` and `decision:SUBMISSION`. */
