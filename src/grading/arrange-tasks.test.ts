@@ -80,8 +80,8 @@ test('a file and a link keep the blocks, the revision and the option', () => {
 test.each([
   ['revision: 0', /revision.*whole number from 1/],
   ['revision: v2', /revision.*whole number from 1/],
-  ['predictions: true', /predictions.*must be made or right/],
-  ['predictions: all', /predictions.*must be made or right/],
+  ['predictions: true', /predictions.*must be one of: made, right/],
+  ['predictions: all', /predictions.*must be one of: made, right/],
   ['  - { rule: read, block: 2.5 }', /block.*whole number from 1/],
   ['  - { rule: read, block: Morning }', /block.*whole number from 1/],
   ['  - { rule: read, block: 1 }', /Block 1 cannot follow block 2/],
