@@ -2,7 +2,7 @@
 // field is renamed, moved or replaced with a placeholder, and the draft is read again. Replaced or removed fields are
 // called "lost", and any follow-on errors from them are not reported.
 
-import { isCollection, isMap, isScalar, type Document, type Pair, YAMLMap } from 'yaml';
+import { isCollection, isMap, isScalar, isSeq, type Document, type Pair, YAMLMap } from 'yaml';
 import { closestWord } from '../base/closest-word.ts';
 import {
   fieldOf,
@@ -299,6 +299,8 @@ export class DraftFields {
     const outer = path.slice(0, -1);
     const key = path.at(-1);
     const isItem = typeof key === 'number';
+    // The schema takes a list for an object without fields, but no field can be put into it.
+    if (!isItem && isSeq(this.#document.getIn(outer))) return this.#replace(outer);
     const isKnown = isItem || knownAt(outer).includes(String(key));
     const value = isKnown
       ? placeholderFor(path, PLACEHOLDER_PREFIX + this.#lost.length)

@@ -171,3 +171,20 @@ test.each(['', 'Dear class', 'name: Ann', 'format: loom/9\nscript: 1', 'script: 
     expect(await reportsOn(text)).toHaveLength(1);
   },
 );
+
+test('a step that is written as a list is reported, and so are the mistakes after it', () => {
+  const text = `format: loom/2
+id: listed
+title: Listed
+seed: 1
+cluster: { stores: 3 }
+script:
+  - - id: first
+      say: One.
+  - id: second
+    sai: Two.
+`;
+  const read = readSceneText(text);
+  const mistakes = read.ok ? [] : examineDraft(text, read).mistakes;
+  expect(mistakes.map(({ line }) => line)).toEqual([7, 10]);
+});
