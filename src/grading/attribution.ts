@@ -8,7 +8,7 @@ import { nameKey } from './names.ts';
 import { accountOf, nameOfLocation, only, type Roster } from './roster.ts';
 
 /** A teacher's manual match of a submission or a sender to a student. */
-export interface Decision {
+export interface TeacherDecision {
   /** The student's key in the roster. */
   readonly student: string;
   /** The key under which the decision is stored. Undoing the decision removes that one. */
@@ -16,7 +16,7 @@ export interface Decision {
 }
 
 /** Decisions by `handInKey` or `senderKey`. */
-type Decisions = ReadonlyMap<string, Decision>;
+type Decisions = ReadonlyMap<string, TeacherDecision>;
 
 /** A group of submissions whose student the teacher has to identify. */
 export interface UnknownSender {

@@ -1,7 +1,7 @@
 // Turns a teacher's stored decisions into today's shape. An old decision makes sense only beside its hand-ins and the
 // roster, and more hand-ins may be loaded at any time. So it stays stored as it is, and is migrated for each gradebook.
 
-import { senderKey, senderName, type Decision } from './attribution.ts';
+import { senderKey, senderName, type TeacherDecision } from './attribution.ts';
 import type { GradeEntry } from './entry.ts';
 import { only, type Roster } from './roster.ts';
 
@@ -13,8 +13,8 @@ export function migrateDecisions(
   stored: StoredDecisions,
   entries: readonly GradeEntry[],
   roster: Roster,
-): Map<string, Decision> {
-  const decisions = new Map<string, Decision>();
+): Map<string, TeacherDecision> {
+  const decisions = new Map<string, TeacherDecision>();
   for (const [storedKey, name] of stored) {
     const student = roster.named(name) ?? completePartialName(name, roster);
     if (student !== null) decisions.set(storedKey, { student, storedKey });
@@ -36,7 +36,11 @@ export function completePartialName(name: string, { names, students }: Roster): 
  * Earlier releases left the email address out of a sender's key. Such a key cannot tell namesakes apart, so it does not
  * apply to a name that may be one of several students'.
  */
-function addEmailToKey(decisions: Map<string, Decision>, entry: GradeEntry, roster: Roster): void {
+function addEmailToKey(
+  decisions: Map<string, TeacherDecision>,
+  entry: GradeEntry,
+  roster: Roster,
+): void {
   const old = decisions.get(senderKey(entry, entry.owner?.id));
   const key = senderKey(entry);
   if (old === undefined || decisions.has(key)) return;
