@@ -48,7 +48,7 @@ test.each<[string[], number, string]>([
 test.each<[object, number, string]>([
   [{}, 0, 'ok    It can be fixed. T1 locks likes'],
   [{ avoid: ['wait', 'failure'] }, 1, 'WRONG No combination'],
-  [{ mode: 'fast' }, 2, 'mode: must be one of these modes'],
+  [{ mode: 'fast' }, 2, 'mode: must be one of: none'],
 ])('loom check on a puzzle with %j exits with %i', async (fields, exit, words) => {
   const file = join(folder, 'puzzle.json');
   writeFileSync(file, JSON.stringify({ ...CUSTOM_PUZZLE, ...fields }));

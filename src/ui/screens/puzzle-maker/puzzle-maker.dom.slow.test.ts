@@ -38,7 +38,7 @@ test('a teacher makes a puzzle that only a move fixes, saves it and plays it', a
 test('a dropped puzzle opens and is stored, and a wrong one says where it is wrong', async () => {
   const page = await openPage('?storage=memory&teachers');
   await page.dropFiles({ 'bad.yaml': JSON.stringify({ ...CUSTOM_PUZZLE, mode: 'fast' }) });
-  expect(page.text()).toMatch(/Line 1, column \d+: mode: must be one of these modes/);
+  expect(page.text()).toMatch(/Line 1, column \d+: mode: must be one of: none/);
   await page.dropFiles({ 'good.yaml': JSON.stringify(CUSTOM_PUZZLE) });
   expect(headline(page)).toBe('Whose step comes first?');
   page.window.history.back();
