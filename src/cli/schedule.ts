@@ -10,6 +10,7 @@ import { readPlan, type ReadPlan } from '../package/schedule-plan.ts';
 import { crashResults, orderResults, scheduleResults } from '../package/schedule-results.ts';
 import { columns } from '../package/schedule-tables.ts';
 import type { OrderResults, ScheduleOutcome } from '../package/schedule-types.ts';
+import { hasFormatLine } from '../lab/files/file-kind.ts';
 import { commas } from '../projections/state/format.ts';
 import { testConflicts } from '../schedules/answers/conflicts.ts';
 import { answerSentence, edgeWords, paperAnswers } from '../schedules/answers/paper-answers.ts';
@@ -118,6 +119,9 @@ function planOf(
   const transaction = number === undefined ? number : wholeNumber('transaction', number);
   const isFile = exampleNamed(name) === undefined && (name === '-' || existsSync(name));
   const text = isFile ? readTextOrExit(name) : name;
+  // A puzzle or a lesson can contain a schedule, and its other lines would be skipped as a question's sentences.
+  if (isFile && (hasFormatLine(text) || /\.ya?ml$/i.test(name)))
+    rejectOtherKind(name, text, ['schedule']);
   const read = readPlan(text, { mode, without, edition, transaction }, ['transaction']);
   if (read.ok && !(mustRun && read.reading.tooLarge)) return read;
   const { from, to, reason } = read.ok ? must(read.reading.tooLarge, 'a limit') : read;

@@ -18,7 +18,6 @@ const mailFrom = (name: string, email: string): GradeEntry => ({
   meantFor: null,
   work: null,
   marks: {},
-  guess: null,
 });
 
 /** For each hand-in, its student and the key that Undo removes, or null while it waits for a decision. */
