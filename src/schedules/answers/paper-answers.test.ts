@@ -17,7 +17,7 @@ import {
 } from '../notation/schedule.ts';
 import { testConflicts } from './conflicts.ts';
 import { answerSentence, paperAnswers } from './paper-answers.ts';
-import { differenceWords, missingStepNotes, readingNotes } from './reading-notes.ts';
+import { differenceWords, missingStepNotes, readAs, readingNotes } from './reading-notes.ts';
 
 function readingOf(text: string, edition?: number): Reading {
   const read = readAnySchedule(text, edition);
@@ -143,6 +143,10 @@ test('a cycle through twenty transactions is found at once', () => {
 test.each([
   ['Is it strict?\nr1(p) c1', 'Skipped: “Is it strict?”'],
   ['r1(p0) w1(p1) c1', 'p0 and p1 are versions of p.'],
+  [
+    'Is this one strict, Ann👩‍🔬? Say why it is, or is not, and👍🏽give a reason for that.\nr1(p) c1',
+    'Skipped: “Is this one strict, Ann👩‍🔬…👍🏽give a reason for that.”',
+  ],
   ['r1(P) w1(p) c1', 'P and p are one key, P.'],
   ['r1(p1) w1(p2) c1', 'p1 and p2 are separate keys, not versions of one.'],
   ['r1(p) w1(p=p*2) c1', 'Loom starts with p=100, because 0 could hide an anomaly.'],
@@ -159,7 +163,9 @@ test.each([
   expect([...readingNotes(reading), ...missingStepNotes(reading)].join(' ')).toContain(note);
 });
 
-test('a plain schedule whose run agrees with its answers needs no note', () => {
+test('a plain schedule needs no note, and any other is printed with its versions and values', () => {
+  for (const text of ['r1(p0) w1(p1=5) c1', 'p=1 sl1(q) r1(p0) w1(p1=p+1 if p>0) c1'])
+    expect(readAs(readingOf(text))).toBe(text);
   const reading = readingOf('w1(p) c1 r2(p) c2');
   expect([...readingNotes(reading), ...missingStepNotes(reading)]).toEqual([]);
   const answers = paperAnswers(reading.written);

@@ -5,7 +5,13 @@ import { paragraph, t } from '../../language/translate.ts';
 import { listed, shown } from '../../projections/state/format.ts';
 import type { Mode } from '../../sim/mark.ts';
 import type { KeySpellings } from '../notation/key-spellings.ts';
-import { printBareStep, printKey, printSchedule, printStep } from '../notation/print-schedule.ts';
+import {
+  printBareStep,
+  printKey,
+  printSchedule,
+  printStep,
+  spellStep,
+} from '../notation/print-schedule.ts';
 import type { Reading } from '../notation/read-schedule.ts';
 import { idleWrites } from '../notation/start-values.ts';
 import type { WrittenStep } from '../notation/written-step.ts';
@@ -15,7 +21,9 @@ import { withoutImpliedWords, type PaperAnswer } from './paper-answers.ts';
 const EXCERPT_LENGTH = 24;
 
 function excerptOf(text: string): string {
-  const chars = Array.from(text.replace(/\s+/g, ' '));
+  // One emoji or accented letter can be several code points, which must stay together.
+  const pieces = new Intl.Segmenter().segment(text.replace(/\s+/g, ' '));
+  const chars = Array.from(pieces, ({ segment }) => segment);
   if (chars.length > 2 * EXCERPT_LENGTH + 1)
     chars.splice(EXCERPT_LENGTH, chars.length - 2 * EXCERPT_LENGTH, '…');
   return t('“{text}”', { text: chars.join('') });
@@ -25,7 +33,9 @@ function excerptOf(text: string): string {
 export function readAs({ schedule, written }: Reading): string {
   const isPlain = ({ step, name }: WrittenStep): boolean => name === printBareStep(step);
   if (written.every(isPlain)) return printSchedule(schedule);
-  const steps = written.map((each) => (isPlain(each) ? printStep(each.step) : each.name));
+  const steps = written.map(({ step, name, lock, versionName }) =>
+    lock === undefined ? spellStep(step, (key) => printKey(versionName ?? key)) : name,
+  );
   return [printSchedule({ ...schedule, steps: [] }), ...steps].join(' ').trim();
 }
 

@@ -33,7 +33,7 @@ export function nameFor(key: Bytes, mayBeMissing: boolean): string | null {
   return mayBeMissing ? `(${name}??0)` : name;
 }
 
-function spellStep(step: ScheduleStep, spellKey: (key: Bytes) => string): string {
+export function spellStep(step: ScheduleStep, spellKey: (key: Bytes) => string): string {
   const head = `${LETTERS[step.does]}${step.txn}`;
   if (step.does === 'scan')
     return `${head}(${step.from && printKey(step.from)}..${step.to && printKey(step.to)})`;

@@ -9,11 +9,7 @@ import { isChange, isEnding, txnsOf, type ScheduleStep } from './schedule.ts';
 import { COUNT, replaceNames, unknownNames } from './step-values.ts';
 import type { WrittenStep } from './written-step.ts';
 
-interface RenamedPiece extends StepPiece {
-  /** The name with a version number that the text has for the step's key. */
-  readonly versionName?: Bytes;
-}
-
+type RenamedPiece = StepPiece & Pick<WrittenStep, 'versionName'>;
 type WrittenPiece = StepPiece & WrittenStep;
 
 /** Gives each key one name, in the steps, in their expressions and in the start values. */
@@ -82,8 +78,8 @@ export function writtenPieces(typed: readonly RenamedPiece[], isTextbook: boolea
   // A text that releases its locks is a textbook's, in which `l1(x)` does not read.
   const hasUnlocks = typed.some(({ lock }) => lock === 'unlock');
   const pieces = withImpliedCommits(typed, isTextbook);
-  return pieces.map(({ versionName, ...piece }, index) => {
-    const { step, lock } = piece;
+  return pieces.map((piece, index) => {
+    const { step, lock, versionName } = piece;
     if (!('key' in step)) return { ...piece, name: printBareStep(step) };
     if (lock !== undefined)
       return { ...piece, name: `${LOCK_LETTERS[lock]}${step.txn}(${printKey(step.key)})` };
