@@ -66,6 +66,7 @@ import { detourOf, servingsOf } from './servers.ts';
 import { settingAt } from '../../../topics/cluster/past-settings.ts';
 import { obstaclesTo } from '../causes/rule-decisions.ts';
 import { releaseWords, upcomingLockWords } from './upcoming-lock.ts';
+import { withLostEntry } from './superseded-write.ts';
 import { withValue } from './values.ts';
 import { delaysToBlame, plainWriteRemarks } from './plain-write.ts';
 
@@ -81,7 +82,8 @@ interface OpFinding extends Partial<StepCandidates> {
 
 export function whyOperation(query: Query, op: number): Explanation {
   const traced = tracedOpOf(query, op);
-  return traced === null ? explainUnknown(query, op) : whyTracedOp(query, traced);
+  if (traced === null) return explainUnknown(query, op);
+  return withLostEntry(query, traced, whyTracedOp(query, traced));
 }
 
 /** Explains a traced operation. With `isAboutTime`, the explanation leaves out what the operation read or wrote. */

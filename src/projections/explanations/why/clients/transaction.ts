@@ -164,14 +164,19 @@ function decisionsOn(query: Query, { phase, startTs }: TrackedTxn, step: TracedO
 function stateWords(query: Query, txn: TrackedTxn, step: TracedOp | null): string {
   const { name, phase, buffer } = txn;
   const client = nodeName(txn.client);
-  const keys = buffer.length === 0 ? t('no buffered writes') : keysWord(buffer.map(([key]) => key));
   const locked = lockedKeys(txn);
   const retry = step && newest(query, 'client/txn-begun', ({ event }) => event.op === step.op);
   return paragraph([
     t(
-      "{client}'s transaction {txn} {phase, select, open {is open} prewriting {is locking its keys} committing {is committing} committed {is committed} failed {has failed} undetermined {has an unknown outcome} abandoned {lost its client} other {is rolled back}}, with {keys}.",
-      { client, txn: nameWord(name), phase, keys },
+      "{client}'s transaction {txn} {phase, select, open {is open} prewriting {is locking its keys} committing {is committing} committed {is committed} failed {has failed} undetermined {has an unknown outcome} abandoned {lost its client} other {is rolled back}}.",
+      { client, txn: nameWord(name), phase },
     ),
+    buffer.length === 0
+      ? t('It has no buffered writes.')
+      : t(
+          'It {phase, select, open {plans to change} prewriting {is changing} committing {is changing} committed {changed} other {tried to change}} {keys}.',
+          { phase, keys: keysWord(buffer.map(([key]) => key)) },
+        ),
     locked.length === 0
       ? null
       : t('It holds {count, plural, one {a lock} other {locks}} on {keys}.', {

@@ -46,3 +46,20 @@ test('a store that only missed entries lacked them', async () => {
   expect((await ask('why s3')).text).toMatch(/S3 lacked the entries from 7 on/);
   expect((await ask('why entry 7')).text).not.toMatch(/another/);
 });
+
+test.each([
+  [`${CUT}; wait 5s; heal`, /S1 had appended the request as entry 8, .* from term 7 replaced it/],
+  [`${CUT}; ${GROWN}; heal`, /S1 had appended the request as entry 8, .* from term 7 replaced it/],
+  [`${CUT}; wait 5s`, /S1 appended the request as entry 8, .* can never be committed/],
+])('a write without an answer says what became of its entry after %s', async (script, words) => {
+  const { text } = await (await askedAfter(`${script}; wait 4s`))('why op 2');
+  expect(text).toMatch(/Outcome unknown/);
+  expect(text).toMatch(words);
+});
+
+test('a write without an answer is not called lost while its entry can still be committed', async () => {
+  const ask = await askedAfter('put k 1; wait 500ms; kill s2; kill s3; put k 2; wait 9s');
+  const { text } = await ask('why op 2');
+  expect(text).toMatch(/Outcome unknown/);
+  expect(text).not.toMatch(/appended the request/);
+});

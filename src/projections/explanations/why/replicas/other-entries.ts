@@ -13,16 +13,26 @@ import {
   type RecordOf,
 } from '../../../topics/journal/search.ts';
 import { answer } from '../answer/cause.ts';
+import type { WhyClaim } from '../answer/claims.ts';
 import type { Explanation } from '../blame/explanation.ts';
 import { commandOfCause } from '../blame/suspects.ts';
 import { entryName, sourceOf, type EntryRef } from './entry.ts';
 
-export function withOtherEntries(query: Query, entry: EntryRef, usual: Explanation): Explanation {
+interface Superseded {
+  readonly claim: Extract<WhyClaim, { type: 'superseded' }>;
+  /** The term of the entry that won. */
+  readonly newer: number;
+  /** The stores that still have the entry that lost. */
+  readonly holders: readonly NodeId[];
+}
+
+/** Finds the entry from the term `wanted` that lost this index, or without a term, the first that did. */
+export function supersededAt(query: Query, entry: EntryRef, wanted?: number): Superseded | null {
   const { world } = query;
   const { region, index } = entry;
   // Which entry prevails is certain only once one is applied, and only while Raft's guarantees hold.
   const applied = newest(query, 'raftstore/applied', having({ region, index }));
-  if (applied === null || world.broken.length > 0 || world.recovery.losses.length > 0) return usual;
+  if (applied === null || world.broken.length > 0 || world.recovery.losses.length > 0) return null;
   const termIn = ({ event }: RecordOf<'raft/appended'>): number | undefined =>
     event.region === region ? event.entries.find((each) => each.index === index)?.term : undefined;
   const ever = { from: 0, to: world.at };
@@ -32,9 +42,9 @@ export function withOtherEntries(query: Query, entry: EntryRef, usual: Explanati
     ever,
     (each) => (termIn(each) ?? applied.event.term) !== applied.event.term,
   );
-  const term = others[0] && termIn(others[0]);
-  if (term === undefined) return usual;
+  const term = wanted ?? (others[0] && termIn(others[0]));
   const copies = others.filter((each) => termIn(each) === term);
+  if (term === undefined || copies.length === 0) return null;
   const isGone = (copy: RecordOf<'raft/appended'>): boolean =>
     [
       next(
@@ -54,16 +64,26 @@ export function withOtherEntries(query: Query, entry: EntryRef, usual: Explanati
     ].some((record) => record !== null && record.n < world.records);
   const storesOf = (records: typeof copies): NodeId[] =>
     [...new Set(records.map(({ id }) => id.node))].toSorted();
-  const holders = storesOf(copies.filter((copy) => !isGone(copy)));
+  return {
+    claim: { type: 'superseded', region, index, term, stores: storesOf(copies) },
+    newer: applied.event.term,
+    holders: storesOf(copies.filter((copy) => !isGone(copy))),
+  };
+}
+
+export function withOtherEntries(query: Query, entry: EntryRef, usual: Explanation): Explanation {
+  const superseded = supersededAt(query, entry);
+  if (superseded === null) return usual;
+  const { claim, newer, holders } = superseded;
+  const { region, index, term, stores } = claim;
   const name = entryName(query, entry);
-  const newer = applied.event.term;
-  const sources = sourceOf(query, { region, index, term }, world.at);
+  const sources = sourceOf(query, { region, index, term }, query.world.at);
   const [command = null] = sources.flatMap((each) => each.because().map(commandOfCause));
   const lead = paragraph([
     holders.length === 0
       ? t(
           '{stores} had another {entry}, from term {term}. It was never committed, and the one from term {newer} replaced it.',
-          { entry: name, term, newer, stores: nodeNames(storesOf(copies)) },
+          { entry: name, term, newer, stores: nodeNames(stores) },
         )
       : t(
           '{stores} appended another {entry}, from term {term}. It can never be committed, and the one from term {newer} has yet to replace it there.',
@@ -81,9 +101,6 @@ export function withOtherEntries(query: Query, entry: EntryRef, usual: Explanati
     ...usual,
     brief: { ...usual.brief, reason: { ...usual.brief.reason, lead } },
     roots: [answer(null, '', () => sources), ...usual.roots],
-    claims: [
-      ...usual.claims,
-      { type: 'superseded', region, index, term, stores: storesOf(copies) },
-    ],
+    claims: [...usual.claims, claim],
   };
 }
