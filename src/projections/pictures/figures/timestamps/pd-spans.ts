@@ -6,7 +6,7 @@ import { leaseOf } from '../../../../tikv/pd/member.ts';
 import { isPdGroup, pdMembers } from '../../../topics/cluster/pd-group.ts';
 import type { FigureRun } from '../kit/run.ts';
 import { transitsIn } from './transits.ts';
-import { SpanList, type LaneSpan } from './spans.ts';
+import { SpanList, type LaneSpan, type LaneSpanKind } from './spans.ts';
 
 /**
  * Returns when the lease that a member held at `at` will end unless renewed. The lease starts when the member sent the
@@ -39,6 +39,8 @@ function statesOf({ world, records, now }: FigureRun): LaneSpan[] {
   // When each new leader's wait for the old lease ends. No event marks that, and the member still has to write its leader
   // key afterward.
   const waitEnds = new Map<NodeId, Micros>();
+  // What each paused member was doing, which it goes on with when it resumes.
+  const interrupted = new Map<NodeId, LaneSpanKind | null>();
   const endWaits = (at: Micros): void => {
     for (const [node, end] of waitEnds)
       if (end <= at && spans.kindOf(node) === 'waits-out') spans.enter(node, null, end);
@@ -53,6 +55,13 @@ function statesOf({ world, records, now }: FigureRun): LaneSpan[] {
       case 'node/destroyed':
       case 'node/panicked':
         if (isPdNode(event.node)) spans.enter(event.node, 'down', at);
+        break;
+      case 'node/paused':
+        interrupted.set(event.node, spans.kindOf(event.node));
+        if (isPdNode(event.node)) spans.enter(event.node, 'paused', at);
+        break;
+      case 'node/resumed':
+        spans.enter(event.node, interrupted.get(event.node) ?? null, at);
         break;
       case 'pd/member-changed':
         spans.enter(id.node, event.role === 'Follower' ? null : 'election', at);

@@ -5,14 +5,17 @@ import { expect, test } from 'vitest';
 import type { FigureOptions } from '../kit/figure.ts';
 import { isDrawnFrom, type FigureRun } from '../kit/run.ts';
 import { findingOf } from './finding.ts';
+import { pdSpans } from './pd-spans.ts';
 import { TIMESTAMPS } from './timestamps-figure.ts';
 import { foldRecord } from '../../../fold/fold.ts';
+import { pdLeader } from '../../../topics/cluster/pd-group.ts';
 import { newWorld } from '../../../state/world.ts';
 import { memoryHosts } from '../../../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { replay } from '../../../../sim/replay.ts';
 import { runStorm } from '../../../../storm/profiles/kinds.ts';
 import { atEachMove, scenesWith } from '../../../../testing/harness/drivers/figure-runs.ts';
+import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { everyNth } from '../../../../testing/harness/whole-matrix.ts';
 
 type Journal = readonly JournalRecord[];
@@ -117,5 +120,30 @@ test.each(everyNth(2, ['messages', 'regions', 'leases', 'bank'] as const))(
         }
       },
     });
+  },
+);
+
+test.for([
+  [1, 'wait 1s', 'leads paused'],
+  [1, 'wait 1s; resume PD; wait 1s', 'leads paused leads'],
+  [3, 'wait 100ms; resume PD; wait 1s', 'leads paused leads'],
+  [3, 'wait 8s', 'leads paused'],
+  [3, 'wait 8s; resume PD; wait 1s', 'leads paused'],
+  [3, 'wait 1s; kill PD; wait 8s; restart PD; wait 1s', 'leads paused down'],
+] as const)(
+  'a paused leader of %i PD members does not lead: %s',
+  async ([members, lines, kinds]) => {
+    const records: JournalRecord[] = [];
+    const lab = await labOf(
+      1,
+      { settings: { 'pd.members': members } },
+      (more) => void records.push(...more.filter(isDrawnFrom)),
+    );
+    await runAll(lab, ['wait 5s']);
+    const leader = pdLeader(lab.world)!;
+    await runAll(lab, `pause PD; ${lines}`.replaceAll('PD', leader).split('; '));
+    const spans = pdSpans({ world: lab.world, records, now: lab.conductor.now }, 4_000_000);
+    const own = spans.filter(({ node }) => node === leader);
+    expect(own.map(({ kind }) => kind).join(' ')).toBe(kinds);
   },
 );
