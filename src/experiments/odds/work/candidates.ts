@@ -5,8 +5,10 @@ import { earlierMark } from '../../../projections/topics/commands/command-words.
 import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import type { Region } from '../../../tikv/raftstore/region.ts';
 import type { TimedOutcome, FailedOpOutcome, SplitVoteOutcome } from './outcome.ts';
 import { voteWatcher, type OutcomeWatcher } from './outcome-watchers.ts';
+import { BEFORE_BOOT, newerRegion, reachAfter, regionIn } from './reach.ts';
 
 function operationsIn(records: readonly JournalRecord[]): TimedOutcome[] {
   const operations: FailedOpOutcome[] = [];
@@ -37,12 +39,17 @@ interface Election {
 export function votesIn(records: readonly JournalRecord[], world: World): TimedOutcome[] {
   const elections: Election[] = [];
   const newest = new Map<RegionId, Election>();
+  const regions = new Map<RegionId, Region>();
+  let reach = BEFORE_BOOT;
   let faultAt = 0;
   for (const record of records) {
     const { at, event } = record;
     if (isFault(world, record)) faultAt = at;
-    if (event.type.startsWith('node/'))
-      for (const { watch } of newest.values()) watch.take([record]);
+    const before = reach;
+    reach = reachAfter(before, record);
+    if (reach !== before) for (const { watch } of newest.values()) watch.take([record]);
+    const described = regionIn(record);
+    if (described) regions.set(described.id, newerRegion(regions.get(described.id), described));
     const last =
       'region' in event && typeof event.region === 'number' ? newest.get(event.region) : undefined;
     last?.watch.take([record]);
@@ -54,8 +61,9 @@ export function votesIn(records: readonly JournalRecord[], world: World): TimedO
     }
     const since = last === undefined ? 0 : Math.max(faultAt, last.lastAt + 1);
     const outcome: SplitVoteOutcome = { kind: 'split-vote', region, term, since };
-    const election = { outcome, watch: voteWatcher(outcome), beganAt: at, lastAt: at };
-    election.watch.take([record]);
+    const watch = voteWatcher(outcome, { reach, described: regions.get(region) });
+    const election = { outcome, watch, beganAt: at, lastAt: at };
+    watch.take([record]);
     elections.push(election);
     newest.set(region, election);
   }

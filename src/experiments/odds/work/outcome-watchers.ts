@@ -14,6 +14,15 @@ import { allJudges, InvariantMonitor } from '../../../sim/judges/invariant-monit
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { ClusterStart } from '../../../sim/recording.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Region } from '../../../tikv/raftstore/region.ts';
+import {
+  BEFORE_BOOT,
+  newerRegion,
+  reachAfter,
+  reachesMajority,
+  regionIn,
+  type Reachability,
+} from './reach.ts';
 import {
   conditionVocabulary,
   type FailedOpOutcome,
@@ -54,33 +63,41 @@ function watcherOf<State extends Pick<OutcomeWatcher, 'known'>>(
 
 const UNKNOWN: { known: boolean | null } = { known: null };
 
-/** Returns the store that stops being a candidate of the Region with this record, if it was one. */
-function retiredBy({ id, event }: JournalRecord, region: RegionId): NodeId | null {
-  if (event.type === 'raft/became-follower' || event.type === 'raft/became-pre-candidate')
-    return event.region === region ? id.node : null;
-  const stops = ['node/killed', 'node/destroyed', 'node/panicked', 'node/paused'];
-  return 'node' in event && stops.includes(event.type) ? event.node : null;
-}
+/** Whether the store that wrote this record stops being a candidate of the Region, if it was one. */
+const retires = ({ event }: JournalRecord, region: RegionId): boolean =>
+  (event.type === 'raft/became-follower' || event.type === 'raft/became-pre-candidate') &&
+  event.region === region;
 
 /**
  * Tracks the latest term, so that a late candidacy in a term that began before `since` is not seen as a new election.
- * Reruns fold no `World`, so it also tracks the stores that are `standing`: only those can split the vote.
+ * Reruns fold no `World`, so it also tracks the stores that are `standing`. As in Why, only candidates that stand at the
+ * same time and can each reach a majority split the vote. A watcher that starts in mid-run gets what is known `before`.
  */
-export function voteWatcher({ region, since }: SplitVoteOutcome): OutcomeWatcher {
+export function voteWatcher(
+  { region, since }: SplitVoteOutcome,
+  before: { reach: Reachability; described?: Region | undefined } = { reach: BEFORE_BOOT },
+): OutcomeWatcher {
   const start = { term: 0, hasBegun: false, isContested: false, standing: [] as NodeId[] };
-  return watcherOf({ ...UNKNOWN, ...start }, (state, record) => {
+  return watcherOf({ ...UNKNOWN, ...start, ...before }, (state, record) => {
     const { at, id, event } = record;
-    const retired = state.standing.length === 0 ? null : retiredBy(record, region);
-    if (retired !== null) state.standing = state.standing.filter((store) => store !== retired);
+    const reach = reachAfter(state.reach, record);
+    if (reach !== state.reach)
+      state.standing = state.standing.filter((store) => reach.running.includes(store));
+    if (retires(record, region)) state.standing = state.standing.filter((it) => it !== id.node);
+    state.reach = reach;
+    const described = regionIn(record);
+    if (described?.id === region) state.described = newerRegion(state.described, described);
     if (event.type !== 'raft/became-candidate' && event.type !== 'raft/became-leader') return;
     if (event.region !== region || event.term < state.term || state.known !== null) return;
+    const canWin = (store: NodeId): boolean =>
+      state.described !== undefined && reachesMajority(reach, store, state.described);
     if (!state.hasBegun) {
       state.hasBegun = at >= since && event.term > state.term;
       state.term = event.term;
     } else if (event.term > state.term) state.known = state.isContested;
     else if (event.type === 'raft/became-leader') state.known = false;
-    else state.isContested ||= state.standing.length > 0;
-    if (state.hasBegun) state.standing = [...state.standing, id.node];
+    else state.isContested ||= canWin(id.node) && state.standing.some(canWin);
+    if (state.hasBegun && canWin(id.node)) state.standing = [...state.standing, id.node];
   });
 }
 

@@ -17,8 +17,8 @@ import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 
 /**
- * The outcome of a split vote: the Region's first election at or after `since` has several candidates at once, and no
- * winner. `term` is that election's term in the original run.
+ * The outcome of a split vote: the Region's first election at or after `since` has several candidates at once that
+ * can each reach a majority, and no winner. `term` is that election's term in the original run.
  */
 export interface SplitVoteOutcome {
   readonly kind: 'split-vote';
