@@ -3,7 +3,7 @@
 // Untranslated file: it holds only names of formats and fields.
 
 import { looksLikeSchedule } from '../console/schedule-shape.ts';
-import { isScriptText } from './is-script.ts';
+import { isScriptText, JAVASCRIPT } from './is-script.ts';
 import { topFieldsOf, type TopFields } from './top-fields.ts';
 
 /** The kinds that have a `format` line, by the part of it before the version. */
@@ -46,8 +46,6 @@ const TELLING_FIELDS: readonly (readonly [FormattedKind, readonly string[]])[] =
 const CLASS_FILE = /^\s*<!doctype html>\s*<html data-single/i;
 const WEB_PAGE = /^\s*<(?:!doctype html|html|head|body|iframe)\b/i;
 const LINK = /^\s*[^\s#]*#[a-z]=\d+\.[\w-]/;
-const MODULE =
-  /^(?:import\b.*["'{]|export (?:default|async|function|const|\{)|(?:const|let) .*\brequire\()/m;
 const FILM_EXPORT = /^export\b.*\bfilm\b/m;
 const TEST_CALL = /^[ \t]*test(?:\.\w+)*\(/m;
 
@@ -58,7 +56,7 @@ export function fileKindOf(text: string): FileKind {
   const start = text.slice(0, START_LENGTH);
   if (CLASS_FILE.test(start)) return 'class-file';
   if (WEB_PAGE.test(start)) return 'web-page';
-  if (MODULE.test(start))
+  if (JAVASCRIPT.test(start))
     return TEST_CALL.test(start) && !FILM_EXPORT.test(start) ? 'demo' : 'film';
   const fields = topFieldsOf(text);
   return declaredKind(fields) ?? kindByFields(fields) ?? kindByShape(start);

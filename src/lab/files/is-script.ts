@@ -7,7 +7,8 @@ import { storyLineOf } from '../syntax/story-line.ts';
 /** A script's line can look like YAML (`c2: get ann`), so only fields that no script has count. */
 const DATA_FIELD = /^[ \t]*["']?(?:format|id|script|cluster|steps|tasks|challenge)["']?[ \t]*:/m;
 const SCRIPT_WORD = /^(?:stores|clients|pds|seed|set|edition|api|in-order|manual-time)(?:\s|$)/i;
-const JAVASCRIPT = /^(?:import\b.*["'{]|export (?:default|async|function|const|\{))/m;
+export const JAVASCRIPT =
+  /^(?:import\b.*["'{]|export (?:default|async|function|const|\{)|(?:const|let) .*\brequire\()/m;
 
 const isScriptLine = (line: string): boolean =>
   SCRIPT_WORD.test(line) || storyLineOf(line) !== null || verbIn(line) !== null;
