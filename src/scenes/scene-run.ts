@@ -5,7 +5,7 @@
 import { bytesOf } from '../base/bytes.ts';
 import { must } from '../base/assert.ts';
 import type { Value } from '../base/expression.ts';
-import { inLine } from '../lab/script-runs/in-line.ts';
+import { inLine, lineFailure, withValues } from '../lab/script-runs/in-line.ts';
 import { argumentsOf, storyLineOf, type StoryLine } from '../lab/syntax/story-line.ts';
 import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
@@ -326,10 +326,8 @@ export function failureWords(failure: StepProblem & Pick<StepFailed, 'id' | 'lin
     id === null
       ? t('Before the first step, {place}: {text} — {reason}', { place, text, reason })
       : t('Step {id}, {place}: {text} — {reason}', { id, place, text, reason });
-  return paragraph([
-    line === undefined ? inLesson : inLine(line, t('{line} — {reason}', { line: text, reason })),
-    ...values.map((part) =>
-      t('{expression} is {value}.', { expression: part.text, value: part.value }),
-    ),
-  ]);
+  return withValues(
+    line === undefined ? inLesson : inLine(line, lineFailure(text, reason)),
+    values,
+  );
 }

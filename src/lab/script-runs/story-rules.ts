@@ -1,9 +1,10 @@
 // Checks a script's story lines before it runs, and runs them where there is no picture, as in `loom run`.
 
 import { isTrue } from '../../base/expression-interpreter.ts';
-import { paragraph, t } from '../../language/translate.ts';
+import { t } from '../../language/translate.ts';
 import type { Evaluation } from '../conditions/evaluation.ts';
 import type { StoryLine, StoryWord } from '../syntax/story-line.ts';
+import { lineFailure, withValues } from './in-line.ts';
 
 // Untranslated: these are lines of a script.
 const EXAMPLES: Partial<Readonly<Record<StoryWord, string>>> = {
@@ -38,9 +39,6 @@ export function storyLineFailure(
   if (word !== 'expect') return null;
   const found = evaluate(rest);
   if (found.ok && isTrue(found.value)) return null;
-  const parts = (found.ok ? found.parts : []).map(({ text, value }) =>
-    t('{expression} is {value}.', { expression: text, value }),
-  );
   const reason = found.ok ? t('This is false.') : found.reason;
-  return paragraph([t('{line} — {reason}', { line: `${word} ${rest}`, reason }), ...parts]);
+  return withValues(lineFailure(`${word} ${rest}`, reason), found.ok ? found.parts : []);
 }
