@@ -13,7 +13,7 @@ import type { OrderResults, ScheduleOutcome } from '../package/schedule-types.ts
 import { hasFormatLine } from '../lab/files/file-kind.ts';
 import { commas } from '../projections/state/format.ts';
 import { testConflicts } from '../schedules/answers/conflicts.ts';
-import { answerSentence, edgeWords, paperAnswers } from '../schedules/answers/paper-answers.ts';
+import { answerSentence, edgeWords } from '../schedules/answers/paper-answers.ts';
 import {
   differenceWords,
   missingStepNotes,
@@ -158,7 +158,7 @@ const linesOf = (lines: readonly (string | false)[]): string => lines.filter(Boo
 /** Puts what Loom read and the answers on paper before the results. For a built-in example, it also adds the introduction and the closing explanation. */
 function reportText(
   name: string,
-  { plan, reading }: ReadPlan,
+  { plan, reading, answers }: ReadPlan,
   blocks: readonly string[],
   given: ScheduleFlags,
 ): string {
@@ -167,7 +167,7 @@ function reportText(
   const edges = testConflicts(written).edges.map((edge) => `  ${edgeWords(edge)}`);
   const onPaper = [
     'As written',
-    ...paperAnswers(written).map(answerSentence),
+    ...answers.map(answerSentence),
     edges.length > 0 && ['Precedence graph:', ...edges].join('\n'),
   ];
   const onTikv = [
@@ -189,8 +189,7 @@ function reportText(
 }
 
 async function oneOrder(read: ReadPlan, { save }: ScheduleFlags): Promise<Report> {
-  const { plan, reading } = read;
-  const refusal = refusalToRun(reading);
+  const refusal = refusalToRun(read);
   if (refusal !== null)
     return {
       data: refusal,
@@ -207,7 +206,7 @@ async function oneOrder(read: ReadPlan, { save }: ScheduleFlags): Promise<Report
     table,
     values.length === 0 ? '' : `At the end: ${values.join(', ')}`,
     `Outcome: ${outcome}\n${verdict.headline}\n${verdict.reason}`.trimEnd(),
-    differenceWords(paperAnswers(reading.written), plan.mode, outcome === 'right') ?? '',
+    differenceWords(read.answers, read.plan.mode, outcome === 'right') ?? '',
   ];
   return { data, blocks, broken };
 }

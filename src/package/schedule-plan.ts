@@ -4,6 +4,7 @@ import { closestWord } from '../base/closest-word.ts';
 import { editionProblem, refuse } from '../lab/recording/recording-format.ts';
 import { ruleNaming } from '../lab/verbs/raft-queries.ts';
 import { suggestion } from '../projections/state/format.ts';
+import { paperAnswers, type PaperAnswer } from '../schedules/answers/paper-answers.ts';
 import { exampleNamed, SCHEDULE_EXAMPLES } from '../schedules/examples.ts';
 import {
   readAnySchedule,
@@ -23,6 +24,7 @@ export interface ReadPlan {
   /** It must not be run if `reading` says that it is too large. */
   readonly plan: RunPlan;
   readonly reading: Reading;
+  readonly answers: readonly PaperAnswer[];
   /** The number of the transaction whose commit is interrupted when testing crashes. */
   readonly txn: number;
 }
@@ -64,7 +66,8 @@ export function readPlan(
     return refused(
       `transaction: It must be the number of one of the schedule’s transactions: ${txnsOf(schedule).join(', ')}.`,
     );
-  return { ok: true, plan: { schedule, mode, edition, without }, reading: read, txn };
+  const plan = { schedule, mode, edition, without };
+  return { ok: true, plan, reading: read, answers: paperAnswers(read.written), txn };
 }
 
 function readSource(source: string, edition: number): ScheduleParse {

@@ -54,7 +54,7 @@ function readsOf({ plan, results }: SchedulePlayer, txn: number): ScheduleRead[]
 }
 
 export async function scheduleResults(read: ReadPlan): Promise<ScheduleResults> {
-  const { plan, reading } = read;
+  const { plan } = read;
   const run = await playToEnd(plan);
   const { player, verdict, outcome } = run;
   const picture = pictureOf(run);
@@ -63,7 +63,7 @@ export async function scheduleResults(read: ReadPlan): Promise<ScheduleResults> 
   const anomaly = verdict.type === 'wrong' ? verdict.anomaly : null;
   return {
     ...commonFields(read, [{ broken: brokenChecks(player) }]),
-    ...paperResults(reading),
+    ...paperResults(read),
     outcome,
     transactions,
     reads: txns.map((txn) => readsOf(player, txn)),

@@ -20,7 +20,7 @@ export async function runSchedule(
   options: ScheduleOptions = {},
 ): Promise<ScheduleResults | ScheduleRefused> {
   const read = readPlan(source, options);
-  return read.ok ? (refusalToRun(read.reading) ?? scheduleResults(read)) : read;
+  return read.ok ? (refusalToRun(read) ?? scheduleResults(read)) : read;
 }
 
 /** Runs every interleaving of the schedule's transactions, or a fixed sample of 2,000 if there are more. */
@@ -29,7 +29,7 @@ export async function runOrders(
   options: ScheduleOptions = {},
 ): Promise<OrderResults | ScheduleRefused> {
   const read = readPlan(source, options);
-  return read.ok ? (refusalToRun(read.reading) ?? orderResults(read, THIS_THREAD)) : read;
+  return read.ok ? (refusalToRun(read) ?? orderResults(read, THIS_THREAD)) : read;
 }
 
 /** Kills the client, each key's leader or PD at each step of one transaction's commit, with a separate run per crash. */
@@ -38,5 +38,5 @@ export async function runCrashes(
   options: CrashOptions = {},
 ): Promise<CrashResults | ScheduleRefused> {
   const read = readPlan(source, options, ['transaction']);
-  return read.ok ? (refusalToRun(read.reading) ?? crashResults(read)) : read;
+  return read.ok ? (refusalToRun(read) ?? crashResults(read)) : read;
 }
