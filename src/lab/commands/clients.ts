@@ -23,6 +23,7 @@ import {
   type ReadPath,
   type StalePath,
   type TxnMode,
+  withoutSpace,
 } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import {
@@ -197,11 +198,8 @@ const request = unionSpec<ClientRequest>(
 );
 
 /** Prints a request without its client or its kind of key, as in `get a`. */
-export function printRequest(req: ClientRequest): string {
-  if (!isAutocommit(req)) return request.line(req, null);
-  const { space: _space, ...plain } = req;
-  return request.line(plain, null);
-}
+export const printRequest = (req: ClientRequest): string =>
+  request.line(isAutocommit(req) ? withoutSpace(req) : req, null);
 
 const person = v.pipe(
   bytes,

@@ -6,7 +6,7 @@ import { holdsKind, plainKind } from '../../projections/explanations/actions/key
 import type { World } from '../../projections/state/world.ts';
 import { keysNamed } from '../../projections/topics/transactions/stages.ts';
 import type { Command } from '../../sim/command.ts';
-import { isPlain } from '../../tikv/client/request.ts';
+import { isPlain, withoutSpace } from '../../tikv/client/request.ts';
 import { keyOfBound, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { COMMANDS } from './all.ts';
 
@@ -53,8 +53,7 @@ function keysOfCommand(command: Command): NamedKeys | null {
   if (command.type === 'request' && isPlain(command.request)) {
     const keys = 'to' in command.request ? [null] : keysNamed(command.request);
     if (!('space' in command.request)) return { space: 'raw', keys, asRaw: null };
-    const { space: _space, ...request } = command.request;
-    return { space: 'txn', keys, asRaw: { ...command, request } };
+    return { space: 'txn', keys, asRaw: { ...command, request: withoutSpace(command.request) } };
   }
   if (command.type === 'load' && ['names', 'keys'].includes(command.load.kind)) {
     const { space = 'raw', ...load } = command.load;

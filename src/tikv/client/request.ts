@@ -163,6 +163,13 @@ export const isPlain = (request: ClientRequest): request is PlainRequest =>
 export const isAutocommit = (request: ClientRequest): request is AutocommitRequest =>
   isBasic(request) && request.space === 'txn';
 
+/** Returns the request without its choice of transactional keys, if it has one. */
+export function withoutSpace(request: ClientRequest): ClientRequest {
+  if (!isPlain(request) || !('space' in request)) return request;
+  const { space: _space, ...plain } = request;
+  return plain;
+}
+
 export const isLockingScan = (request: ClientRequest): boolean =>
   request.type === 'txn-scan' && request.forUpdate === true;
 

@@ -5,7 +5,7 @@ import type { Micros } from '../ids.ts';
 import type { ClientEvent } from './event.ts';
 import type { Failure } from './failure.ts';
 import type { ClientOutcome, ClientRequest, TxnMode } from './request.ts';
-import { isBasic, isPlain, isRawOnly } from './request.ts';
+import { isBasic, isPlain, isRawOnly, withoutSpace } from './request.ts';
 import { newTxn, withWrite, type OpenTxn } from './transaction.ts';
 import type { TxnChange } from './wait.ts';
 
@@ -41,8 +41,7 @@ export class ClientSession {
     if (request.type === 'begin') return { ...request, name: request.name ?? `t${op}` };
     if (request.type === 'move') return { ...request, name: request.name ?? `m${op}` };
     if (!isBasic(request) || isRawOnly(request) || !this.#willBeOpen()) return request;
-    const { space: _space, ...statement } = request;
-    return { ...statement, type: `txn-${request.type}` } as ClientRequest;
+    return { ...withoutSpace(request), type: `txn-${request.type}` } as ClientRequest;
   }
 
   /** Returns whether a transaction will be open after all pending requests have succeeded. */

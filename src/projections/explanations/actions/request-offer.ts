@@ -9,6 +9,7 @@ import {
   isRawOnly,
   type ClientRequest,
   type PlainRequest,
+  withoutSpace,
 } from '../../../tikv/client/request.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
@@ -114,10 +115,7 @@ const isKeyRequest = (request: ClientRequest): request is KeyRequest =>
 
 /** Converts a transactional write to its raw form. The `try` command expects that form, and adapts it to the key's kind. */
 export function toRawRequest(request: ClientRequest): ClientRequest {
-  if (isAutocommit(request)) {
-    const { space: _space, ...raw } = request;
-    return raw;
-  }
+  if (isAutocommit(request)) return withoutSpace(request);
   if (request.type === 'txn-put') return { ...request, type: 'put' };
   if (request.type === 'txn-delete') return { ...request, type: 'delete' };
   return request.type === 'insert' ? { ...request, type: 'cas', previous: null } : request;
