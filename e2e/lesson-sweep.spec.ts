@@ -8,6 +8,7 @@
 import { CHALLENGES, SCENES, SCRIPTED } from '../src/lessons/catalogue.ts';
 import { placeOf } from '../src/lessons/road.ts';
 import type { SceneSource } from '../src/scenes/scene-format.ts';
+import { pictureOf } from '../src/scenes/scene-picture.ts';
 import { hasChineseFont } from '../src/scripts/system-tools.mjs';
 import { expectWordsOf, goldenOf, playUntil } from './support/lesson.ts';
 import { expectMarks } from './support/marks.ts';
@@ -28,8 +29,7 @@ const isCoreLesson = ({ id }: SceneSource): boolean => Boolean(placeOf(id)?.stop
 
 /** Groups scenes by their final picture. Challenges form separate groups, because their layout differs. */
 function kindOf({ script, picture, challenge }: SceneSource): string {
-  const step = script.at(-1);
-  const last = step?.schedule === undefined ? (step?.picture ?? picture ?? 'regions') : 'schedule';
+  const last = pictureOf({ picture: picture ?? null }, script.at(-1)) ?? 'regions';
   return challenge === undefined ? last : `${last} in a challenge`;
 }
 

@@ -10,8 +10,10 @@ import {
 } from '../projections/pictures/views/names.ts';
 import type { Scene, SceneStep } from './scene-format.ts';
 
-export const pictureOf = (scene: Scene, step: SceneStep | undefined): Picture | null =>
-  step?.schedule === undefined ? (step?.picture ?? scene.picture) : 'schedule';
+export const pictureOf = (
+  scene: Pick<Scene, 'picture'>,
+  step: Pick<SceneStep, 'picture' | 'schedule'> | undefined,
+): Picture | null => (step?.schedule === undefined ? (step?.picture ?? scene.picture) : 'schedule');
 
 /** Returns this step if it has a figure, or else the nearest step that does. Ties go to the earlier step. */
 export function figureStepFor(scene: Scene, step: SceneStep | undefined): SceneStep | undefined {
