@@ -35,8 +35,6 @@ const Stores = ({ contents }: { readonly contents: (store: number) => ReactNode 
     </g>
   ));
 
-const pairOf = (account: string): string => `${account} = 100`;
-
 export const StoresSketch = (): ReactNode => (
   <Frame>
     <Machine x={4} name={t('Client {name}', { name: 'c1' })} />
@@ -46,14 +44,7 @@ export const StoresSketch = (): ReactNode => (
     </text>
     <Stores
       contents={() =>
-        ACCOUNTS.map((account, row) => (
-          <g key={account} transform={`translate(2.5 ${30 + row * 49})`}>
-            <rect width={87} height={44} rx={3} data-look="cloth" />
-            <Label x={43.5} y={22} look="key">
-              {pairOf(account)}
-            </Label>
-          </g>
-        ))
+        ACCOUNTS.map((account, row) => <Replica key={account} account={account} row={row} />)
       }
     />
   </Frame>
@@ -83,22 +74,27 @@ export const RegionsSketch = (): ReactNode => (
 interface ReplicaProps {
   readonly account: string;
   readonly row: number;
-  readonly isLeader: boolean;
+  /** Without it, the replica shows only its data, for a slide that has yet to introduce Regions. */
+  readonly isLeader?: boolean;
 }
 
 function Replica({ account, row, isLeader }: ReplicaProps): ReactNode {
   return (
     <g transform={`translate(2.5 ${30 + row * 49})`} data-look={isLeader ? 'on-leader' : undefined}>
       <rect width={87} height={44} rx={3} data-look={isLeader ? 'leader' : 'cloth'} />
-      <Label x={43.5} y={9}>
-        {t('{key}’s Region', { key: account })}
-      </Label>
+      {isLeader !== undefined && (
+        <Label x={43.5} y={9}>
+          {t('{key}’s Region', { key: account })}
+        </Label>
+      )}
       <Label x={43.5} y={22} look="key">
-        {pairOf(account)}
+        {`${account} = 100`}
       </Label>
-      <Label x={43.5} y={35} look="role">
-        {isLeader ? t('leader') : t('copy (context: of a Region)')}
-      </Label>
+      {isLeader !== undefined && (
+        <Label x={43.5} y={35} look="role">
+          {isLeader ? t('leader') : t('copy (context: of a Region)')}
+        </Label>
+      )}
     </g>
   );
 }
