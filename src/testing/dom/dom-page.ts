@@ -56,6 +56,11 @@ export class DomPage {
     return this.window.lab;
   }
 
+  /** Returns a parameter of the page's address. */
+  parameter(name: string): string | null {
+    return new URLSearchParams(this.window.location.search).get(name);
+  }
+
   all(name: Name, { within = this.document.body, role }: FindOptions = {}): HTMLElement[] {
     return allNamed(this.find(within), name, role);
   }

@@ -113,9 +113,6 @@ export const teacherOptions = (assignments: readonly Assignment[] = [], roster?:
   },
 });
 
-export const parameter = (page: DomPage, name: string): string | null =>
-  new URLSearchParams(page.window.location.search).get(name);
-
 export async function addFiles(
   page: DomPage,
   files: Record<string, BlobPart>,

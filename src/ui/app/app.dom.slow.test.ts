@@ -1,11 +1,7 @@
 // Tests the parts of the page that all screens share: the palette's console, Help, navigation, language and theme.
 // @ci
 import { expect, test } from 'vitest';
-import type { DomPage } from '../../testing/dom/dom-page.ts';
 import { openPage, PHONE } from '../../testing/dom/open-page.ts';
-
-const parameter = (page: DomPage, name: string) =>
-  new URLSearchParams(page.window.location.search).get(name);
 
 test('the palette’s console completes, runs, recalls and lists lines', async () => {
   const page = await openPage('?bench&seed=1&storage=memory');
@@ -59,7 +55,7 @@ test('the palette’s console completes, runs, recalls and lists lines', async (
 
 test('Help follows links and search results, and goes back', async () => {
   const page = await openPage('?bench&seed=1&storage=memory');
-  const place = () => parameter(page, 'help');
+  const place = () => page.parameter('help');
 
   await page.press('?');
   const keyboard = place();
@@ -110,7 +106,7 @@ test('the language button translates the page, stores the choice and updates the
   const choice = () => [
     page.document.documentElement.lang.slice(0, 2),
     page.window.localStorage.getItem('loom.language'),
-    parameter(page, 'lang'),
+    page.parameter('lang'),
   ];
 
   await page.click('中文');

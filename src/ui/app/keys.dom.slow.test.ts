@@ -102,7 +102,7 @@ test('keys choose the view, and the address follows', async () => {
     [alt('1'), 'region'],
   ] as const) {
     await page.press(keys);
-    expect(new URLSearchParams(page.window.location.search).get('bench')).toBe(view);
+    expect(page.parameter('bench')).toBe(view);
   }
 
   await page.run('split g', 'wait 1s', 'split p', 'wait 1s');

@@ -148,7 +148,7 @@ test('Run until points at a mistake, and stops time once its condition holds', a
 
 test('the Writes row says how long each write took, and asks why about the chosen one', async () => {
   const page = await openRun();
-  const why = () => new URLSearchParams(page.window.location.search).get('why');
+  const why = () => page.parameter('why');
   const [, bob] = (await page.lab.state()).timeline.writes;
   const took = ((bob!.endedAt! - 3_500_000) / 1e6).toFixed(2);
 

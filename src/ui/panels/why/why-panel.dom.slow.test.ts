@@ -98,7 +98,7 @@ test('the rule that committed a write can be switched off before it, or written 
   await page.click(page.css('.why-rule button'));
 
   await page.click('What if this rule were off?');
-  const [rule, at] = new URLSearchParams(page.window.location.search).get('what-if')!.split('@');
+  const [rule, at] = page.parameter('what-if')!.split('@');
   const [write] = (await page.lab.state()).timeline.writes;
   expect(rule).toMatch(/^raft\/commit/);
   expect(Number(at)).toBeLessThan(write!.endedAt!);

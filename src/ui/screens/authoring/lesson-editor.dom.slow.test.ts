@@ -5,13 +5,7 @@ import { expect, test } from 'vitest';
 import { readSceneLink } from '../../../scenes/scene-link.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
-import {
-  addFiles,
-  packedBy,
-  parameter,
-  QUIZ,
-  savedBy,
-} from '../../../testing/dom/teacher-fixtures.ts';
+import { addFiles, packedBy, QUIZ, savedBy } from '../../../testing/dom/teacher-fixtures.ts';
 
 const LESSON = `format: loom/1
 id: mine
@@ -95,7 +89,7 @@ test('a lesson with a mistake is not presented, and is saved as it was typed', a
 
   await page.click('Present', { within: page.css('.editor') });
   expect(viewOf(page).state.selection.main.head).toBe(text.lastIndexOf('\n'));
-  expect(parameter(page, 'present')).toBeNull();
+  expect(page.parameter('present')).toBeNull();
   expect(await savedBy(page, 'Save')).toEqual({ name: 'mine.yaml', text });
 
   await page.click('Close the editor');
@@ -123,7 +117,7 @@ test('the step at the cursor is played and gets a question, and a talk returns t
   await page.click('Present', { within: page.css('.editor') });
   expect(page.texts('.present-words')).toEqual(['All is well.']);
   await page.press('{Escape}');
-  expect(parameter(page, 'teachers')).toBe('write');
+  expect(page.parameter('teachers')).toBe('write');
 });
 
 test('a warning about a save disappears when the presentation starts', async () => {

@@ -12,7 +12,6 @@ import {
   teacherOptions,
   handIns,
   outageWork,
-  parameter,
   QUIZ,
   quizWork,
   savedBy,
@@ -232,7 +231,7 @@ test('the gradebook points to hand-ins for another assignment or a single challe
   await page.click('Check');
 
   await page.click('Show 1 hand-in for “Single challenges”');
-  expect(parameter(page, 'teachers')).toBe('hand-ins');
+  expect(page.parameter('teachers')).toBe('hand-ins');
   expect(page.texts('h1')).toContain('1 of 3 runs solved');
   expect(page.texts('[data-result=solved] > *').join('|')).toBe(
     'Di Wu paste 1|Outage|Solved|2 of 2||2|3|',

@@ -2,7 +2,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
-import { teacherOptions, parameter } from '../../../testing/dom/teacher-fixtures.ts';
+import { teacherOptions } from '../../../testing/dom/teacher-fixtures.ts';
 import { customLessonLink } from '../../../testing/fixtures/custom-lesson.ts';
 
 test('any key ends a black screen without turning the slide, and the spotlight follows the pointer', async () => {
@@ -22,7 +22,7 @@ test('any key ends a black screen without turning the slide, and the spotlight f
     await page[act](input);
     expect(covers(), input).toBe(shown);
   }
-  expect(parameter(page, 'slide')).toBe('break');
+  expect(page.parameter('slide')).toBe('break');
 
   await page.drag(page.css('.present-black'), [0, 0], [30, 400]);
   expect(covers()).toBe('spot');
@@ -67,7 +67,7 @@ test('a presented workbench takes faults and the suggested step from the keyboar
   expect(page.texts('.present-foot')).toEqual(['']);
 
   await page.press('?');
-  expect(parameter(page, 'help')).toMatch(/^teaching.*presenting$/);
+  expect(page.parameter('help')).toMatch(/^teaching.*presenting$/);
 });
 
 test('a talk shows a step’s words before its question, and returns from exploring', async () => {

@@ -6,7 +6,6 @@ import {
   addFiles,
   teacherOptions,
   handIns,
-  parameter,
   quizWork,
   WEEK,
 } from '../../../testing/dom/teacher-fixtures.ts';
@@ -39,7 +38,7 @@ test('a review counts the hand-ins, asks before it reveals, and outlasts a reloa
 
   await page.press('{Escape}');
   await page.click('Gradebook');
-  expect(parameter(page, 'teachers')).toBe('gradebook');
+  expect(page.parameter('teachers')).toBe('gradebook');
 });
 
 test('a replay shows the author’s solution until a student’s is dropped, and plays from any action', async () => {

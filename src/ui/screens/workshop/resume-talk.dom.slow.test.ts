@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
-import { parameter } from '../../../testing/dom/teacher-fixtures.ts';
 
 const CARD = { within: 'Raft in 90 minutes' };
 
@@ -20,7 +19,7 @@ test('a talk resumes at its lesson’s step, even after a reload, until it is st
   await leave(page);
   page = await reload(page);
   await page.click('Resume the talk', CARD);
-  expect(['slide', 'step', 'present'].map((name) => parameter(page, name))).toEqual([
+  expect(['slide', 'step', 'present'].map((name) => page.parameter(name))).toEqual([
     'lesson-lose-the-leader',
     '2',
     '',

@@ -5,7 +5,6 @@ import { assignmentFragment } from '../../../grading/assignment-link.ts';
 import { plannedRevisions } from '../../../lessons/schedule.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
-import { parameter } from '../../../testing/dom/teacher-fixtures.ts';
 
 const openSlide = (slide: string): Promise<DomPage> =>
   openPage(`?slides=raft-90&slide=${slide}&present&storage=memory`);
@@ -85,7 +84,7 @@ test('keys and buttons turn the slides, and the outline keeps the place', async 
     ['click', 'Next', 'discuss-practice-2'],
   ] as const) {
     await page[act](input);
-    expect(parameter(page, 'slide'), input).toBe(slide);
+    expect(page.parameter('slide'), input).toBe(slide);
   }
 
   await page.click('End the talk');
@@ -98,9 +97,9 @@ test('going back enters a lesson at its end, and steps through it', async () => 
   const page = await openSlide('practice-1');
   await page.press('{PageUp}');
   await page.press('{PageDown}');
-  expect(parameter(page, 'slide')).toBe('practice-1');
+  expect(page.parameter('slide')).toBe('practice-1');
 
   await page.press('{PageUp}');
   await page.press('{PageUp}');
-  expect(parameter(page, 'slide')).toBe('lesson-lose-the-leader');
+  expect(page.parameter('slide')).toBe('lesson-lose-the-leader');
 });
