@@ -4,7 +4,11 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../tikv/ids.ts';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import { listener, type TimedNarration } from '../../../testing/harness/drivers/listener.ts';
+import {
+  hearFor,
+  listener,
+  type TimedNarration,
+} from '../../../testing/harness/drivers/listener.ts';
 import { headlineSubject } from '../actions/headline-subject.ts';
 import { narrate } from './narrate.ts';
 
@@ -15,11 +19,7 @@ async function halfFull(seed: number) {
   const session = await listener(seed);
   for (let press = 0; press < 11; press++) await runAll(session.lab, ['try write', 'wait 300ms']);
   await runAll(session.lab, ['wait 2s']);
-  const hearFor = (lines: string[], time: number): Promise<TimedNarration[]> => {
-    const end = session.lab.conductor.now + time;
-    return session.hear(lines, ({ at }) => at >= end);
-  };
-  return { ...session, hearFor };
+  return session;
 }
 
 test.each([
@@ -27,10 +27,12 @@ test.each([
   [2, 100_000],
   [3, 300_000],
 ])('fourteen presses of Write a key, seed %i, %i µs apart', async (seed, gap) => {
-  const { lab, hearFor, problems } = await halfFull(seed);
+  const cluster = await halfFull(seed);
+  const { lab, problems } = cluster;
   const heard: TimedNarration[] = [];
-  for (let press = 0; press < 14; press++) heard.push(...(await hearFor(['try write'], gap)));
-  heard.push(...(await hearFor([], 6 * SECOND)));
+  for (let press = 0; press < 14; press++)
+    heard.push(...(await hearFor(cluster, gap / SECOND, 'try write')));
+  heard.push(...(await hearFor(cluster, 6)));
   const splitAt = lab.world.timeline.splits[0]?.at ?? Infinity;
   const during = heard.filter(({ at }) => at >= splitAt && at < splitAt + 3 * SECOND);
   expect(during[0]).toMatchObject({ what: expect.stringMatching(FULL), pace: 'watch' });
@@ -40,12 +42,13 @@ test.each([
 });
 
 test('a split after the last write keeps its words, and Why explains it', async () => {
-  const { lab, hear, hearFor } = await halfFull(1);
+  const cluster = await halfFull(1);
+  const { lab, hear } = cluster;
   await runAll(lab, ['config set split-region-check-tick-interval 3000', 'wait 600ms']);
   for (let press = 0; press < 10; press++) await runAll(lab, ['try write']);
   await hear([], ({ kind }) => kind === 'split');
   expect(headlineSubject(lab.world, narrate(lab.world, lab.world.at))?.type).toBe('event');
-  expect((await hearFor([], 20 * SECOND)).map(({ what }) => what)).toEqual([
+  expect((await hearFor(cluster, 20)).map(({ what }) => what)).toEqual([
     expect.stringMatching(FULL),
   ]);
 });
@@ -55,10 +58,11 @@ test.each([
   ['try move', 'reading'],
   ['try write', 'timestamp'],
 ])('%s takes the headline back at once', async (line, kind) => {
-  const { lab, hear, hearFor } = await halfFull(1);
+  const cluster = await halfFull(1);
+  const { lab, hear } = cluster;
   for (let press = 0; press < 10; press++) await runAll(lab, ['try write']);
   await hear([], (now) => now.kind === 'split' && now.pace === 'rest');
-  expect((await hearFor([line], 0))[0]?.kind).toBe(kind);
+  expect((await hearFor(cluster, 0, line))[0]?.kind).toBe(kind);
 });
 
 test('the user’s split takes the headline although a write came after the click', async () => {
@@ -68,8 +72,9 @@ test('the user’s split takes the headline although a write came after the clic
 });
 
 test('under a load, a split stays up for three seconds, whatever splits or moves next', async () => {
-  const { hearFor, problems } = await halfFull(1);
-  const heard = await hearFor(['join s4', 'load append 15/s'], 10 * SECOND);
+  const cluster = await halfFull(1);
+  const { problems } = cluster;
+  const heard = await hearFor(cluster, 10, 'join s4', 'load append 15/s');
   const times = heard.flatMap(({ kind, at }, i) =>
     kind === 'split' ? (heard[i + 1]?.at ?? Infinity) - at : [],
   );
