@@ -3,48 +3,19 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';
-import { pageDialect } from '../../lab/dialects/meanings.ts';
-import { runOpening } from '../../lab/sample-data/sample-writes.ts';
-import { replayedLab } from '../../lab/in-memory/memory-histories.ts';
-import { startInMemory } from '../../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../../lab/lab.ts';
-import { readLink } from '../../lab/recording/moment-link.ts';
 import { writeRecording } from '../../lab/recording/recording-format.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replayTo } from '../../sim/replay.ts';
 import { SAME_LINES, START_CLUSTER } from '../../testing/fixtures/same-line.ts';
 import { anyLine, ODD_KEYS, runDemoText } from '../../testing/fixtures/free-play.ts';
 import { labOf, labOfRecording, runAll } from '../../testing/harness/drivers/lab-of.ts';
+import { labAt } from '../../testing/harness/drivers/lab-at.ts';
 import { firstVisit, undoNewest } from '../../testing/harness/drivers/new-user.ts';
 import { FIRST_STALE_SEED, whyRun } from '../../testing/harness/drivers/why-runs.ts';
-import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { demoFromRun } from './demo-from-run.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
-
-/** Starts the cluster that the page would open at this address. */
-async function labAt(
-  address: string,
-  edition = NEWEST_EDITION,
-  api?: KeySpace,
-): Promise<ClusterLab> {
-  const dialect = pageDialect(edition, api);
-  const link = readLink(address);
-  if (link.ok) return replayedLab(link.moment.recording, { loom: 'test', build: 'test', dialect });
-  const pairs = [...new URLSearchParams(address)].map(([name, text]) => [
-    name,
-    JSON.parse(text || 'true'),
-  ]);
-  const { bench, seed, stores, clients, ...settings } = Object.fromEntries(pairs);
-  const lab = await startInMemory({
-    seed,
-    edition,
-    dialect,
-    cluster: { stores, clients, settings },
-  });
-  await runOpening(lab.conductor, bench ? 'empty' : 'samples', lab.dialect);
-  return lab;
-}
 
 const demoOf = (lab: ClusterLab, hash: string | null = lab.hash()) =>
   demoFromRun({ recording: lab.conductor.recording(), hash }, 'test');

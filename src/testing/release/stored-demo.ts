@@ -1,13 +1,11 @@
 // Exports a run as a demo, and plays such a demo on an in-memory cluster instead of the page.
 
 import { strictEqual } from 'node:assert';
-import { pageDialect } from '../../lab/dialects/meanings.ts';
-import { runOpening } from '../../lab/sample-data/sample-writes.ts';
-import { startInMemory } from '../../lab/in-memory/in-memory.ts';
 import type { ClusterLab } from '../../lab/lab.ts';
 import { demoFromRun } from '../../scenes/from-run/demo-from-run.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { runDemoText } from '../fixtures/free-play.ts';
+import { labAt } from '../harness/drivers/lab-at.ts';
 import { accepted } from './testdata.ts';
 
 /** Exports a run as a demo script. The run must begin by writing the sample keys, as the first screen does. */
@@ -23,18 +21,7 @@ export async function openDemo(text: string): Promise<object> {
       query: string,
       { edition, api }: { edition: number; api?: KeySpace },
     ): Promise<void> {
-      const pairs = [...new URLSearchParams(query)].map(([name, value]) => [
-        name,
-        JSON.parse(value),
-      ]);
-      const { seed, stores, clients, ...settings } = Object.fromEntries(pairs);
-      lab = await startInMemory({
-        seed,
-        edition,
-        dialect: pageDialect(edition, api),
-        cluster: { stores, clients, settings },
-      });
-      await runOpening(lab.conductor, 'samples', lab.dialect);
+      lab = await labAt(query, edition, api);
     },
     run: async (line: string): Promise<object> => accepted(await lab.run(line)),
     wait: (time: string): Promise<object> => demo.run(`wait ${time}`),
