@@ -2,6 +2,7 @@
 // event, and adding one would change every hash, so the inspector replays the recording in memory and reads that copy. It
 // never touches the running cluster. (architecture.md#looking-inside-a-store)
 
+import { workQueue } from '../base/work-queue.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
 import { sizeOf } from '../base/size.ts';
 import type { DiskImage, DiskOp } from '../tikv/disk.ts';
@@ -88,7 +89,7 @@ export class DiskInspector {
   #copy: ReplayedCopy | null = null;
   #checkpoints: readonly InspectorCheckpoint[] = [];
   /** Settles when the latest inspection ends, so that inspections run one at a time. */
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = workQueue();
 
   constructor(options: InspectorOptions = {}) {
     this.#options = options;
@@ -96,7 +97,7 @@ export class DiskInspector {
 
   /** Returns a node's disk at `cut`, or at the end of the recording if `cut` is null. A missing disk is returned as empty. */
   inspect(recording: Recording, cut: Cut | null, node: NodeId): Promise<InspectedDisk> {
-    const inspection = this.#queue.then(async () => {
+    return this.#inTurn(async () => {
       const { disks, loops } = await this.#replay(recording, cut);
       const durable = disks.get(node)?.load() ?? {};
       const loop = loops.get(node);
@@ -106,8 +107,6 @@ export class DiskInspector {
       written.commit(ops);
       return { durable, written: written.load() };
     });
-    this.#queue = inspection.catch(() => undefined);
-    return inspection;
   }
 
   async #replay(recording: Recording, past: Cut | null): Promise<InspectedHosts> {

@@ -2,6 +2,7 @@
 // hashes. The user's commands are sent to the playground, and are replayed here like everyone else's. The connection
 // closes if the local cluster diverges.
 
+import { workQueue } from '../../base/work-queue.ts';
 import {
   TAB_MESSAGE_MAX,
   type FeedSegment,
@@ -70,7 +71,8 @@ export class PlaygroundFollower implements Upstream {
   readonly #answers = new Map<number, (answered: Reply | null) => void>();
   /** Callbacks waiting for the next message. */
   readonly #waiting: (() => void)[] = [];
-  #lastReplay: Promise<unknown> = Promise.resolve();
+  /** Serializes replay work, which both animation frames and pending commands can trigger. */
+  readonly #serialize = workQueue();
 
   constructor(options: FollowerOptions) {
     this.#options = options;
@@ -155,13 +157,6 @@ export class PlaygroundFollower implements Upstream {
     const isBehind = (): boolean => copy !== null && copy.lab.conductor.records < reply.records;
     while (reply.answer.ok && this.follows && this.#copy === copy && isBehind()) await this.more();
     return reply.answer;
-  }
-
-  /** Serializes replay work, which both animation frames and pending commands can trigger. */
-  #serialize(work: () => Promise<void>): Promise<void> {
-    const turn = this.#lastReplay.then(work);
-    this.#lastReplay = turn.catch(() => undefined);
-    return turn;
   }
 
   async #replay(heldAt: number | null): Promise<void> {

@@ -5,6 +5,7 @@
 // inputs, and their commands are recorded at that point. Programs, which may have several calls in progress, go through
 // client/program.ts.
 
+import { workQueue } from '../../base/work-queue.ts';
 import { asSetup } from '../../sim/mark.ts';
 import { isDrawnFrom, type FigureRun } from '../../projections/pictures/figures/kit/run.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -124,7 +125,7 @@ export class LabCore {
   #supervisor: Supervisor | null = null;
   #conductor: Conductor | null = null;
   /** Settles when the most recently queued call ends. The next call waits for it. */
-  #lastCall: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = workQueue();
   #queuedCalls = 0;
   #cancelCount = 0;
 
@@ -229,10 +230,8 @@ export class LabCore {
   /** Runs calls one at a time. Anything else that advances the conductor (pacing, stepping) must use this too. */
   async serve<T>(work: () => Promise<T> | T): Promise<T> {
     this.#queuedCalls += 1;
-    const turn = this.#lastCall.then(work);
-    this.#lastCall = turn.catch(() => undefined);
     try {
-      return await turn;
+      return await this.#inTurn(work);
     } finally {
       this.#queuedCalls -= 1;
     }

@@ -1,6 +1,7 @@
 // Wraps a session so that commands a challenge forbids are rejected before they run, and the attempt can continue.
 // `window.lab` uses the unwrapped session, where a forbidden command runs and ends the attempt.
 
+import { workQueue } from '../../../base/work-queue.ts';
 import type { SceneSession } from '../../../browser/page/scene-session.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { lineRefused } from '../../../lab/verbs/refusals.ts';
@@ -16,19 +17,17 @@ const kind = 'challenge-forbids';
 
 export function refereedSession(thread: Refereed): Session {
   const { session } = thread.worker;
-  let queue: Promise<unknown> = Promise.resolve();
+  const inTurn = workQueue();
   /**
    * Runs actions one at a time, because each may use up the challenge's budget. For an action taken in the past,
    * `records` is its journal position.
    */
   function checked<T>(records: number | null, act: (referee?: Referee) => Promise<T>): Promise<T> {
     if (!thread.referee?.attempt()) return act();
-    const result = queue.then(() => {
+    return inTurn(() => {
       const referee = thread.referee?.at(records);
       return referee?.hasBegun ? act(referee) : act();
     });
-    queue = result.catch(() => undefined);
-    return result;
   }
   return {
     ...session,
