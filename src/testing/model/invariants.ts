@@ -31,7 +31,7 @@ const decoded = oncePerPart((engine: ModelState['engine']): readonly Stored[] =>
   const reader = new MvccReader(engine);
   return ALL_KEYS.map((key) => ({
     key,
-    lock: reader.loadStoredLock(key),
+    lock: reader.loadLock(key),
     writes: [...reader.writes(key)],
   }));
 });

@@ -2,8 +2,6 @@
 // applied immediately, and pessimistic locks go to disk. It is the smallest host that the engine can run on.
 
 import { KvEngine } from '../../tikv/kv/engine.ts';
-import { encodeKey } from '../../tikv/mvcc/key.ts';
-import { encodeLock } from '../../tikv/mvcc/lock.ts';
 import { newConcurrencyManager } from '../../tikv/txn/concurrency.ts';
 import { executeCommand } from '../../tikv/txn/execute-command.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
@@ -25,7 +23,6 @@ export class LocalStore {
   dryRun(request: TxnRequest): CommandResult {
     return executeCommand(this.engine.snapshot(), request, {
       concurrency: this.concurrency,
-      pessimisticLocks: new Map(),
       range: { from: '', to: null },
       isMaxTsSynced: this.isMaxTsSynced,
       now: this.now,
@@ -38,11 +35,6 @@ export class LocalStore {
     for (let step: TxnRequest = request; ;) {
       const result = this.dryRun(step);
       this.concurrency.maxTs = result.maxTs;
-      for (const { key, lock } of result.pessimisticLocks) {
-        this.engine.write([
-          { type: 'put', cf: 'lock', key: encodeKey(key), value: encodeLock(lock) },
-        ]);
-      }
       this.engine.write(result.batch);
       if (result.next === null || result.response.type === 'refused') return result;
       step = result.next;

@@ -4,7 +4,6 @@ import { must } from '../../base/assert.ts';
 import { KvEngine, type WriteBatch } from '../../tikv/kv/engine.ts';
 import { cleanUpWaitFor, detect, newDeadlockDetector } from '../../tikv/txn/deadlock.ts';
 import { newConcurrencyManager } from '../../tikv/txn/concurrency.ts';
-import { newPessimisticLocks } from '../../tikv/txn/pessimistic-locks.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
 import type { TxnResponse } from '../../tikv/txn/response.ts';
 import {
@@ -21,7 +20,6 @@ import {
 export class ScheduledStore {
   readonly engine = new KvEngine();
   concurrency = newConcurrencyManager();
-  pessimisticLocks;
   scheduler;
   detector;
   now = 0;
@@ -32,7 +30,7 @@ export class ScheduledStore {
   readonly events: SchedulerStep['events'] = [];
   #cookie = 0;
 
-  constructor(config: Partial<SchedulerConfig> & { readonly memoryLocks?: number } = {}) {
+  constructor(config: Partial<SchedulerConfig> = {}) {
     this.scheduler = newScheduler({
       latchSlots: 64,
       pendingWritesMax: 32,
@@ -40,7 +38,6 @@ export class ScheduledStore {
       wakeUpDelay: 20_000,
       ...config,
     });
-    this.pessimisticLocks = newPessimisticLocks(config.memoryLocks ?? 0);
     this.detector = newDeadlockDetector(800_000);
   }
 
@@ -92,10 +89,10 @@ export class ScheduledStore {
   }
 
   get #memory() {
-    const { concurrency, pessimisticLocks, now, broken } = this;
+    const { concurrency, now, broken } = this;
     const range = { from: '', to: null };
     const context = { range, isMaxTsSynced: true, now, broken };
-    return { concurrency, pessimisticLocks, context };
+    return { concurrency, context };
   }
 
   #finish(id: number, isApplied: boolean): void {

@@ -4,8 +4,6 @@
 // Each key is one letter, so a string such as `ab` stands for a set of keys.
 
 import { KvEngine } from '../../tikv/kv/engine.ts';
-import { encodeKey } from '../../tikv/mvcc/key.ts';
-import { encodeLock } from '../../tikv/mvcc/lock.ts';
 import { executeCommand } from '../../tikv/txn/execute-command.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
 import type { TxnResponse } from '../../tikv/txn/response.ts';
@@ -121,18 +119,14 @@ export function runRequest(
 ): { readonly state: ModelState; readonly response: TxnResponse } {
   const result = executeCommand(state.engine, request, {
     concurrency: { maxTs: state.maxTs, lockTable: new Map() },
-    pessimisticLocks: new Map(),
     range: { from: '', to: null },
     isMaxTsSynced: true,
     now: 0,
     broken: profile.broken ?? [],
   });
   let { engine } = state;
-  if (result.batch.length > 0 || result.pessimisticLocks.length > 0) {
+  if (result.batch.length > 0) {
     engine = engine.snapshot();
-    for (const { key, lock } of result.pessimisticLocks) {
-      engine.write([{ type: 'put', cf: 'lock', key: encodeKey(key), value: encodeLock(lock) }]);
-    }
     engine.write(result.batch);
   }
   return { state: { ...state, engine, maxTs: result.maxTs }, response: result.response };

@@ -37,27 +37,15 @@ export interface OverlappedWrite {
 
 export class MvccReader {
   readonly snapshot: KvSnapshot;
-  /** Pessimistic locks that exist only in memory, by user key. They take precedence over the lock column family. */
-  readonly #memory: ReadonlyMap<Bytes, Lock>;
 
-  constructor(snapshot: KvSnapshot, memory: ReadonlyMap<Bytes, Lock> = new Map()) {
+  constructor(snapshot: KvSnapshot) {
     this.snapshot = snapshot;
-    this.#memory = memory;
   }
 
   loadLock(key: Bytes): Lock | null {
-    return this.#memory.get(key) ?? this.loadStoredLock(key);
-  }
-
-  /** Returns the lock on disk. Reads can skip the pessimistic locks in memory, because those never block a read. */
-  loadStoredLock(key: Bytes): Lock | null {
     const encoded = encodeKey(key);
     const record = this.snapshot.get('lock', encoded);
     return record === undefined ? null : decodeLock(record, encoded);
-  }
-
-  isInMemory(key: Bytes): boolean {
-    return this.#memory.has(key);
   }
 
   /** Returns the newest record of any type at or before `ts`. */

@@ -28,8 +28,6 @@ export class MvccTxn {
   readonly startTs: Ts;
   #batch: KvOp[] = [];
   #size = 0;
-  /** The scheduler decides whether these locks stay in memory or are written through Raft. */
-  #pessimisticLocks: KeyLock[] = [];
   /** Readers see these locks in memory from just before the batch is proposed until it is applied. */
   #memoryLocks: KeyLock[] = [];
   #released: ReleasedLock[] = [];
@@ -41,9 +39,6 @@ export class MvccTxn {
 
   get batch(): readonly KvOp[] {
     return this.#batch;
-  }
-  get pessimisticLocks(): readonly KeyLock[] {
-    return this.#pessimisticLocks;
   }
   get memoryLocks(): readonly KeyLock[] {
     return this.#memoryLocks;
@@ -58,10 +53,6 @@ export class MvccTxn {
 
   putLock(key: Bytes, lock: Lock): void {
     this.#put('lock', encodeKey(key), encodeLock(lock));
-  }
-
-  putPessimisticLock(key: Bytes, lock: Lock): void {
-    this.#pessimisticLocks.push({ key, lock });
   }
 
   unlock(key: Bytes, lock: Lock, commitTs: Ts): void {
@@ -112,7 +103,6 @@ export class MvccTxn {
   clear(): void {
     this.#batch = [];
     this.#size = 0;
-    this.#pessimisticLocks = [];
     this.#memoryLocks = [];
     this.#released = [];
     this.#locksForOnePc = [];

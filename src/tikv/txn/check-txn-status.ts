@@ -75,8 +75,7 @@ function checkLockExists(
   let pushed = lock;
   if (work.decide(pushMinCommitTs, { key, callerStartTs, minCommitTs: lock.minCommitTs })) {
     pushed = { ...lock, minCommitTs: Math.max(nextTs(callerStartTs), currentTs) };
-    if (isPessimisticLock && work.reader.isInMemory(key)) txn.putPessimisticLock(key, pushed);
-    else txn.putLock(key, pushed);
+    txn.putLock(key, pushed);
   }
   const isPassed = callerStartTs !== 0 && pushed.minCommitTs > callerStartTs;
   const minCommitTsPushed = isPassed || callerStartTs === TS_MAX;

@@ -44,7 +44,6 @@ export function executeCommand(
   return {
     maxTs,
     memoryLocks: txn.memoryLocks,
-    pessimisticLocks: txn.pessimisticLocks,
     batch: txn.batch,
     released: txn.released,
     response: done.response,

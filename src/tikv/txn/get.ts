@@ -20,7 +20,7 @@ export function get(work: Work, request: GetRequest): CommandOutput {
   const { key } = request;
   const error = memoryLockRefusal(work, [key], options);
   if (error !== null) return rejectRead(work, request, { keys: [key], error });
-  const lock = options.isolation === 'SI' ? work.reader.loadStoredLock(key) : null;
+  const lock = options.isolation === 'SI' ? work.reader.loadLock(key) : null;
   const result = readKey(work.reader, { key, lock }, options);
   const events = [eventOfRead(key, result, options)];
   if (result.type !== 'locked') {
@@ -39,7 +39,7 @@ export function batchGet(work: Work, request: BatchGetRequest): CommandOutput {
   const pairs: KvPair[] = [];
   const events: MvccEvent[] = [];
   for (const key of request.keys) {
-    const lock = options.isolation === 'SI' ? work.reader.loadStoredLock(key) : null;
+    const lock = options.isolation === 'SI' ? work.reader.loadLock(key) : null;
     const result = readKey(work.reader, { key, lock }, options);
     events.push(eventOfRead(key, result, options));
     const pair = pairOf(key, result);

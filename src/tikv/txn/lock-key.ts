@@ -161,7 +161,7 @@ function putLock(
     minCommitTs: request.minCommitTs,
     ...fields,
   });
-  work.txn.putPessimisticLock(key, lock);
+  work.txn.putLock(key, lock);
 }
 
 function resultOf(

@@ -1,5 +1,4 @@
-// Iterates over the locks of a range in key order, including both stored locks and in-memory pessimistic ones. (TiKV:
-// src/storage/mvcc/reader/reader.rs scan_locks)
+// Iterates over the locks of a range in key order. (TiKV: src/storage/mvcc/reader/reader.rs scan_locks)
 
 import { decodeKey, encodeKey, TXN_RANGE } from '../mvcc/key.ts';
 import { decodeLock } from '../mvcc/lock.ts';
@@ -7,21 +6,10 @@ import type { EncodedRange } from '../mvcc/scanner.ts';
 import type { KeyLock } from '../mvcc/txn.ts';
 import type { Work } from './work.ts';
 
-/** Yields the locks in a range of engine keys. A lock in memory takes precedence over one on disk. */
+/** Yields the locks in a range of engine keys. */
 export function* locksInRange(work: Work, range: EncodedRange): Generator<KeyLock> {
-  const memory = [...work.context.pessimisticLocks]
-    .map(([key, lock]) => ({ encoded: encodeKey(key), key, lock }))
-    .filter(({ encoded }) => encoded >= range.from && (range.to === null || encoded < range.to))
-    .toSorted((a, b) => (a.encoded < b.encoded ? -1 : 1));
-  let next = 0;
-  for (const [encoded, record] of work.reader.snapshot.range('lock', range.from, range.to)) {
-    for (; memory[next] !== undefined && memory[next]!.encoded < encoded; next++) {
-      yield memory[next]!;
-    }
-    if (memory[next]?.encoded === encoded) continue;
+  for (const [encoded, record] of work.reader.snapshot.range('lock', range.from, range.to))
     yield { key: decodeKey(encoded, 'lock'), lock: decodeLock(record, encoded) };
-  }
-  for (; memory[next] !== undefined; next++) yield memory[next]!;
 }
 
 /** Clips the Region's transactional keys to the range from `startKey` to `endKey`. A null `endKey` means the Region's end. */

@@ -1,4 +1,4 @@
-// Tests the scheduler's latches, lock waits, wake-ups, deadlocks and in-memory locks. Write batches are held until the
+// Tests the scheduler's latches, lock waits, wake-ups and deadlocks. Write batches are held until the
 // test applies them.
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -9,8 +9,6 @@ import { ScheduledStore } from '../../testing/model/scheduled-store.ts';
 import { loadConcurrencyManager, saveConcurrencyManager } from './concurrency.ts';
 import { cleanUpWaitFor, detect, newDeadlockDetector } from './deadlock.ts';
 import { acquire, keyHash, newLatch, newLatches, release } from './latch.ts';
-import { loadPessimisticLocks, proposeAll } from './pessimistic-locks.ts';
-import { savePessimisticLocks } from './pessimistic-locks.ts';
 import type { TxnRequest } from './request.ts';
 import { loadScheduler, saveScheduler, schedulerDue } from './scheduler.ts';
 
@@ -274,43 +272,6 @@ describe('deadlock', () => {
   });
 });
 
-describe('pessimistic locks in memory', () => {
-  test('need no write batch, block writers, and are removed by the prewrite', () => {
-    const store = new ScheduledStore({ memoryLocks: 8 });
-    store.submit(lock('k', 5));
-    expect(store.proposed).toEqual([]);
-    expect(store.engine.entries('lock')).toEqual([]);
-    expect(store.ask(put('k', 7))).toMatchObject({ errors: [{ kind: 'KeyIsLocked' }] });
-    const mutations = [mutation('Put', 'k', { pessimisticAction: 'DoPessimisticCheck' })];
-    store.ask(put('k', 5, { forUpdateTs: 5, mutations }));
-    expect(store.pessimisticLocks.locks.size).toBe(0);
-    expect(store.engine.entries('lock').length).toBe(1);
-  });
-
-  test('are written to disk beyond the limit, and during a leader transfer', () => {
-    const store = new ScheduledStore({ memoryLocks: 1 });
-    store.ask(lock('a', 5));
-    store.ask(lock('b', 5));
-    expect(store.engine.entries('lock').length).toBe(1);
-    store.submit(unlock(['a'], 5));
-    // The batch that removes the lock on `a` is in flight, so that lock is not proposed again.
-    expect(proposeAll(store.pessimisticLocks, 'TransferringLeader')).toEqual([]);
-    store.applyAll();
-    store.ask(lock('c', 5));
-    expect(store.engine.entries('lock').length).toBe(2);
-  });
-
-  test('are lost in a crash, and the prewrite then amends them', () => {
-    const store = new ScheduledStore({ memoryLocks: 8 });
-    store.ask(lock('k', 5));
-    store.pessimisticLocks.locks.clear();
-    const mutations = [mutation('Put', 'k', { pessimisticAction: 'DoPessimisticCheck' })];
-    expect(store.ask(put('k', 5, { forUpdateTs: 5, mutations }))).toMatchObject({
-      type: 'prewrite',
-    });
-  });
-});
-
 test('saved and loaded at any step, the store goes on in the same way', async () => {
   const requests = fc.array(
     fc.record({
@@ -322,10 +283,7 @@ test('saved and loaded at any step, the store goes on in the same way', async ()
   );
   await fc.assert(
     fc.property(requests, fc.nat({ max: 40 }), (list, saveAt) => {
-      const stores = [
-        new ScheduledStore({ memoryLocks: 1 }),
-        new ScheduledStore({ memoryLocks: 1 }),
-      ];
+      const stores = [new ScheduledStore(), new ScheduledStore()];
       list.forEach(({ kind, key, ts }, i) => {
         for (const [which, store] of stores.entries()) {
           if (which === 1 && i % 7 === saveAt % 7) reload(store);
@@ -353,9 +311,6 @@ function reload(store: ScheduledStore): void {
   store.scheduler = loadScheduler(JSON.parse(JSON.stringify(saveScheduler(store.scheduler))));
   store.concurrency = loadConcurrencyManager(
     JSON.parse(JSON.stringify(saveConcurrencyManager(store.concurrency))),
-  );
-  store.pessimisticLocks = loadPessimisticLocks(
-    JSON.parse(JSON.stringify(savePessimisticLocks(store.pessimisticLocks))),
   );
   store.detector = JSON.parse(JSON.stringify(store.detector));
 }

@@ -29,17 +29,9 @@ import {
   type Waiter,
   type Woken,
 } from './lock-waiting-queue.ts';
-import {
-  dropReplaced,
-  keepInMemory,
-  lockOps,
-  markLeaving,
-  unmarkLeaving,
-  type PessimisticLocks,
-} from './pessimistic-locks.ts';
 import { isReadOnly, keysOf, type TxnRequest } from './request.ts';
 import type { TxnResponse, WaitResponse } from './response.ts';
-import type { CommandResult, TxnContext } from './work.ts';
+import type { TxnContext } from './work.ts';
 
 export interface SchedulerConfig {
   readonly latchSlots: number;
@@ -63,7 +55,6 @@ interface Task {
 }
 
 interface Writing {
-  readonly batch: WriteBatch;
   readonly response: TxnResponse;
   readonly released: readonly ReleasedLock[];
   readonly published: readonly { readonly key: Bytes; readonly startTs: Ts }[];
@@ -156,30 +147,23 @@ function begin(
 export interface StoreMemory {
   readonly snapshot: KvSnapshot;
   readonly concurrency: ConcurrencyManager;
-  readonly pessimisticLocks: PessimisticLocks;
-  readonly context: Omit<TxnContext, 'concurrency' | 'pessimisticLocks'>;
+  readonly context: Omit<TxnContext, 'concurrency'>;
 }
 
 /** Executes a command that has its latches and a snapshot. If it writes nothing, it is answered without a proposal. */
 export function runCommand(scheduler: Scheduler, id: number, memory: StoreMemory): SchedulerStep {
   const step = newStep();
   const task = taskOf(scheduler, id);
-  const { concurrency, pessimisticLocks } = memory;
-  const result = executeCommand(memory.snapshot, task.request, {
-    concurrency,
-    pessimisticLocks: pessimisticLocks.locks,
-    ...memory.context,
-  });
+  const { concurrency } = memory;
+  const result = executeCommand(memory.snapshot, task.request, { concurrency, ...memory.context });
   for (const event of result.events) step.events.push(event);
   concurrency.maxTs = result.maxTs;
   publishLocks(concurrency, result.memoryLocks);
-  const batch = placeLocks(pessimisticLocks, result);
+  const { batch } = result;
   if (result.response.type === 'wait') {
     startWaiting(scheduler, { wait: result.response, task, now: memory.context.now }, step);
   } else {
-    markLeaving(pessimisticLocks, batch);
     task.writing = {
-      batch,
       response: result.response,
       released: result.released,
       published: result.memoryLocks.map(({ key, lock }) => ({ key, startTs: lock.startTs })),
@@ -189,13 +173,6 @@ export function runCommand(scheduler: Scheduler, id: number, memory: StoreMemory
     else completeTask(scheduler, { task, isApplied: true }, { memory, step });
   }
   return step;
-}
-
-/** Keeps new pessimistic locks in memory if possible, and otherwise adds them to the batch. */
-function placeLocks(table: PessimisticLocks, result: CommandResult): WriteBatch {
-  const { pessimisticLocks, batch } = result;
-  if (pessimisticLocks.length === 0 || keepInMemory(table, pessimisticLocks)) return batch;
-  return [...batch, ...lockOps(pessimisticLocks)];
 }
 
 /** Ends a command whose write was applied or has failed. After a failure, the caller must answer the client. */
@@ -238,8 +215,7 @@ function completeTask(
   const writing = must(task.writing, `the result of command ${task.id}`);
   withdrawLocks(memory.concurrency, writing.published);
   dropTask(scheduler, task, step);
-  if (!isApplied) return unmarkLeaving(memory.pessimisticLocks, writing.batch);
-  dropReplaced(memory.pessimisticLocks, writing.batch);
+  if (!isApplied) return;
   if (writing.next === null) step.answers.push({ cookie: task.cookie, response: writing.response });
   else begin(scheduler, { request: writing.next, cookie: task.cookie }, step);
   for (const released of writing.released) {

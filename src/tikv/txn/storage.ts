@@ -12,7 +12,6 @@ import type { WriteBatch } from '../kv/engine.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import { tsOf } from '../mvcc/timestamp.ts';
 import type { Sink } from '../outbox.ts';
-import { RAFT_INIT_LOG_TERM } from '../raftstore/bootstrap.ts';
 import type { Admission } from '../raftstore/admission.ts';
 import { EXPIRED_AT_LATCH, isExpiredAt, type Deadline } from '../raftstore/deadline.ts';
 import type { RaftstoreEvent } from '../raftstore/event.ts';
@@ -42,14 +41,6 @@ import { WAIT_FOR_LOCK_TIMEOUT } from './lock-wait-timeout.ts';
 import { GcWorker, type GcTask } from './gc-worker.ts';
 import { MaxTsSync, type SavedMaxTsSync } from './max-ts-sync.ts';
 import type { RegionTxnEvent, TxnAnswer, TxnKvRequest, TxnKvResponse } from './message.ts';
-import {
-  loadPessimisticLocks,
-  newPessimisticLocks,
-  savePessimisticLocks,
-  splitOff,
-  type PessimisticLocks,
-  type SavedPessimisticLocks,
-} from './pessimistic-locks.ts';
 import { answerLockCheck, lockCheckOf, withLeaderLocks } from './replica-read.ts';
 import { keysOf, type TxnRequest } from './request.ts';
 import {
@@ -128,7 +119,7 @@ interface Saved {
   readonly pending: readonly (readonly [number, Pending])[];
   readonly scheduler: Scheduler;
   readonly concurrency: SavedConcurrencyManager;
-  readonly memoryLocks: readonly (readonly [RegionId, SavedPessimisticLocks])[];
+  readonly led: readonly RegionId[];
   readonly maxTs: SavedMaxTsSync;
   readonly deadlocks: SavedDetection;
   readonly gcTasks: readonly GcTask[];
@@ -142,7 +133,8 @@ export class TxnStorage {
   readonly #broken: TxnStorageOptions['broken'];
   readonly #scheduler: Scheduler;
   readonly concurrency: ConcurrencyManager;
-  readonly #memoryLocks: Map<RegionId, PessimisticLocks>;
+  /** The Regions that this store leads, or split off as their parent's leader. The wait timer's events name the first. */
+  readonly #led: Set<RegionId>;
   readonly #maxTs: MaxTsSync;
   /** Sends this store's lock waits to the deadlock detector, or acts as the detector itself. */
   readonly deadlocks: DeadlockDetection;
@@ -163,9 +155,7 @@ export class TxnStorage {
     this.#scheduler = state === undefined ? newScheduler(config) : loadScheduler(state.scheduler);
     this.concurrency =
       state === undefined ? newConcurrencyManager() : loadConcurrencyManager(state.concurrency);
-    this.#memoryLocks = new Map(
-      state?.memoryLocks.map(([id, table]) => [id, loadPessimisticLocks(table)]),
-    );
+    this.#led = new Set(state?.led);
     this.#maxTs = new MaxTsSync({ concurrency: this.concurrency, ...options }, state?.maxTs);
     const ttl = SCHEDULER.waitForLockTimeout;
     const refuse = (token: number, deadlock: Deadlock) => this.#refuseWait(token, deadlock);
@@ -233,7 +223,7 @@ export class TxnStorage {
   onTimer(name: string): boolean {
     if (this.#maxTs.onTimer(name)) return true;
     if (name !== WAIT_TIMER) return false;
-    const [region] = this.#memoryLocks.keys();
+    const [region] = this.#led;
     this.#carryOut(passTime(this.#scheduler, this.#sink.now), region ?? 0);
     return true;
   }
@@ -244,31 +234,12 @@ export class TxnStorage {
     const isFirst = this.#store.region(regionId)?.startKey === '';
     this.deadlocks.onLeadership(regionId, term !== null && isFirst);
     if (change === 'lost') this.#stepDown(regionId);
-    else if (change === 'won' && !this.#inherits(regionId, term))
-      this.#memoryLocks.set(regionId, newPessimisticLocks(0));
+    else if (change === 'won') this.#led.add(regionId);
     if (change !== 'same') this.#setTimer();
   }
 
-  /**
-   * Returns whether a new leader may keep the in-memory locks that its Region inherited in a split. That is safe only
-   * if it won the Region's first election. In a later term, another leader may have changed the keys in between.
-   */
-  #inherits(regionId: RegionId, term: number | null): boolean {
-    return this.#memoryLocks.has(regionId) && term === RAFT_INIT_LOG_TERM + 1;
-  }
-
-  /**
-   * After a split, moves each in-memory lock to the Region that now holds its key. (TiKV: txn_ext.rs group_by_regions)
-   */
   onSplit(parent: RegionId, regions: readonly Region[]): void {
-    const table = this.#memoryLocks.get(parent);
-    if (table === undefined) return;
-    for (const region of regions)
-      if (region.id !== parent)
-        this.#memoryLocks.set(
-          region.id,
-          splitOff(table, (key) => regionHolds(region, encodeKey(key))),
-        );
+    if (this.#led.has(parent)) for (const { id } of regions) this.#led.add(id);
   }
 
   /** After a merge, max_ts must be synced again, because another store may have served reads of the new keys. */
@@ -359,8 +330,7 @@ export class TxnStorage {
     if (path === 'stale' && 'version' in request)
       local = { ...local, maxTs: raisedMaxTs(local.maxTs, tsOf(request.version)) };
     const concurrency = read.lockCheck ? withLeaderLocks(local, read.lockCheck) : local;
-    const { pessimisticLocks, context: txnContext } = this.#memory(region, read.term);
-    const memory = { concurrency, pessimisticLocks, context: txnContext, snapshot };
+    const memory = { ...this.#memory(region, read.term), concurrency, snapshot };
     const step = runCommand(this.#scheduler, task, memory);
     const writes = step.propose.find(({ id }) => id === task);
     const events = step.events.map((event) => ({ region: regionId, ...event }));
@@ -375,7 +345,6 @@ export class TxnStorage {
   #memory(region: Region, term: number): Omit<StoreMemory, 'snapshot'> {
     return {
       concurrency: this.concurrency,
-      pessimisticLocks: this.#memoryLocks.get(region.id) ?? newPessimisticLocks(0),
       context: {
         range: { from: region.startKey, to: region.endKey === '' ? null : region.endKey },
         isMaxTsSynced: this.#maxTs.isSynced(region.id, term),
@@ -441,11 +410,11 @@ export class TxnStorage {
   }
 
   /**
-   * Cleans up after this store stops leading a Region. It drops the in-memory pessimistic locks, and answers requests
-   * that are waiting for a lock with NotLeader, so that their clients look for the new leader.
+   * Cleans up after this store stops leading a Region. It answers requests that are waiting for a lock with NotLeader,
+   * so that their clients look for the new leader.
    */
   #stepDown(regionId: RegionId): void {
-    this.#memoryLocks.delete(regionId);
+    this.#led.delete(regionId);
     const region = this.#store.region(regionId);
     if (region === null) return;
     const isOfRegion = (key: string) => regionHolds(region, encodeKey(key));
@@ -484,7 +453,7 @@ export class TxnStorage {
       pending: [...this.#pending],
       scheduler: saveScheduler(this.#scheduler),
       concurrency: saveConcurrencyManager(this.concurrency),
-      memoryLocks: [...this.#memoryLocks].map(([id, table]) => [id, savePessimisticLocks(table)]),
+      led: [...this.#led],
       maxTs: this.#maxTs.save(),
       deadlocks: this.deadlocks.save(),
       gcTasks: this.#gcWorker.save(),

@@ -25,11 +25,7 @@ export function txnHeartBeat(work: Work, request: TxnHeartBeatRequest): CommandO
     };
   }
   const ttl = Math.max(lock.ttl, adviseTtl);
-  if (ttl > lock.ttl) {
-    const longer = { ...lock, ttl };
-    if (work.reader.isInMemory(key)) work.txn.putPessimisticLock(key, longer);
-    else work.txn.putLock(key, longer);
-  }
+  if (ttl > lock.ttl) work.txn.putLock(key, { ...lock, ttl });
   return {
     response: { type: 'txn-heart-beat', lockTtl: ttl },
     events: [

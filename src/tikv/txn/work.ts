@@ -5,7 +5,6 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { KvSnapshot, WriteBatch } from '../kv/engine.ts';
 import type { MvccEvent } from '../mvcc/event.ts';
-import type { Lock } from '../mvcc/lock.ts';
 import { MvccReader } from '../mvcc/reader.ts';
 import type { EncodedRange } from '../mvcc/scanner.ts';
 import { plainTs, type Ts } from '../mvcc/timestamp.ts';
@@ -21,8 +20,6 @@ import type { TxnResponse } from './response.ts';
 /** The state of the store that a command may read, in addition to its snapshot. */
 export interface TxnContext {
   readonly concurrency: Readonly<ConcurrencyManager>;
-  /** The Region's pessimistic locks that exist only in memory, indexed by user key. */
-  readonly pessimisticLocks: ReadonlyMap<Bytes, Lock>;
   /** The Region's range of encoded keys. Scans stop at its boundaries. */
   readonly range: EncodedRange;
   /** This is false on a new leader until it has raised its max_ts to a fresh timestamp from PD. */
@@ -38,8 +35,6 @@ export interface CommandResult {
   readonly maxTs: Ts;
   /** These locks stay in the in-memory lock table until the batch is applied or fails. */
   readonly memoryLocks: readonly KeyLock[];
-  /** These locks are kept in memory if possible. Otherwise they are added to the batch. */
-  readonly pessimisticLocks: readonly KeyLock[];
   /** The changes to propose to Raft as one log entry. */
   readonly batch: WriteBatch;
   /** Requests that are waiting for these locks wake up when the batch is applied. */
@@ -70,7 +65,7 @@ export class Work {
 
   constructor(snapshot: KvSnapshot, context: TxnContext, startTs: Ts) {
     this.context = context;
-    this.reader = new MvccReader(snapshot, context.pessimisticLocks);
+    this.reader = new MvccReader(snapshot);
     this.txn = new MvccTxn(startTs);
     this.#maxTs = context.concurrency.maxTs;
   }

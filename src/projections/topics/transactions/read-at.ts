@@ -33,7 +33,7 @@ function readerOf(versions: KeyVersions): MvccReader {
   if (known !== undefined) return known;
   const engine = new KvEngine();
   engine.write(opsOf(versions));
-  const reader = new MvccReader(engine, new Map());
+  const reader = new MvccReader(engine);
   readers.set(versions, reader);
   return reader;
 }
