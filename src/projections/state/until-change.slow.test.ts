@@ -4,7 +4,6 @@
 import { expect, test } from 'vitest';
 import { equalPlain } from '../../base/plain.ts';
 import { deadStoreFixture } from '../../testing/fixtures/cluster-fixtures.ts';
-import { alarmsOf } from '../topics/status/alarms.ts';
 import { foldRecord } from '../fold/fold.ts';
 import { keepWorld } from './copy-on-write.ts';
 import { untilChange } from './until-change.ts';
@@ -43,13 +42,4 @@ test('while the cache stays valid, only message-related state has changed', () =
     expect(equalPlain(readable(world), readable(before)), `record ${record.n}`).toBe(true);
   }
   expect(stayed).toBeGreaterThan(100);
-});
-
-test('cached alarms equal freshly computed ones', () => {
-  const world = newWorld();
-  for (const record of records) {
-    foldRecord(world, record);
-    if (record.n % 7 !== 0) continue;
-    expect(alarmsOf(world, world.at)).toEqual(alarmsOf(keepWorld(world), world.at));
-  }
 });

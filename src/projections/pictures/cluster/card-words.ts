@@ -21,7 +21,6 @@ import { canServe } from '../../topics/cluster/store-status.ts';
 import { lastIndexOf, needsSnapshot } from '../../topics/raft/entry-state.ts';
 import { roleOf } from '../../topics/raft/replica-status.ts';
 import { roleLabel } from '../../topics/raft/replica-words.ts';
-import { LAG_ALARM_THRESHOLD } from '../../topics/status/alarms.ts';
 import type { CardDetail } from './parts.ts';
 import { clipBytes, entryLabel } from './entry-label.ts';
 import { leavingStore } from './remarks.ts';
@@ -39,6 +38,9 @@ export function roleWord(world: World, replica: Replica, detail: CardDetail): st
   return detail === 'plain' && role === 'pre-candidate' ? t('asks for votes') : roleLabel(role);
 }
 
+/** Under a load, a healthy follower lacks fewer entries than this. */
+const ON_THE_WAY_UNDER_LOAD = 10;
+
 /** Counts the committed entries that a replica lacks. A few do not count while the leader can still deliver them. */
 export function entriesBehind(world: World, replica: Replica, group: readonly Replica[]): number {
   const count = Math.max(...group.map(({ commit }) => commit)) - lastIndexOf(world, replica);
@@ -48,7 +50,7 @@ export function entriesBehind(world: World, replica: Replica, group: readonly Re
     leader !== null &&
     canServe(world, replica.store) &&
     canTalk(world, leader.store, replica.store);
-  const onTheWay = hasLoad(world) ? LAG_ALARM_THRESHOLD : 2;
+  const onTheWay = hasLoad(world) ? ON_THE_WAY_UNDER_LOAD : 2;
   return isFollowing && count < onTheWay ? 0 : count;
 }
 

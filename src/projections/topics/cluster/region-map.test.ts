@@ -1,27 +1,21 @@
-// Tests the map of Regions, the sides of a network partition, and the alarms that they raise.
+// Tests the map of Regions, and the sides of a network partition.
 
 import { describe, expect, test } from 'vitest';
 import {
-  bigFixture,
   partitionFixture,
   splitFixture,
   deadStoreFixture,
 } from '../../../testing/fixtures/cluster-fixtures.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
-import type { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
-import { alarmsOf } from '../status/alarms.ts';
+import { regionStatus } from '../status/region-status.ts';
 import { groupsOf, mapRegions, reachesMajority, holdsMajority } from './region-map.ts';
 import { isJoint } from '../../state/membership.ts';
 import { membersIn } from './selectors.ts';
-import { own, ownEntry } from '../../state/copy-on-write.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 const deadStore = await deadStoreFixture();
 const partitioned = await partitionFixture();
 const split = await splitFixture();
-
-const alarmsIn = (fixture: HandJournal) =>
-  alarmsOf(worldOf(fixture), fixture.at).map(({ region, kind }) => [region, kind]);
 
 describe('the map of Regions', () => {
   const world = worldOf(deadStore);
@@ -41,11 +35,8 @@ describe('the map of Regions', () => {
 
   test('a one-way cut is not a partition, but can cost a Region its majority', () => {
     expect(groupsOf(world)).toEqual([['s1', 's2', 's3', 's4', 's5']]);
-    expect(alarmsIn(deadStore)).toEqual([
-      [1001, 'no-majority'],
-      [1025, 'no-majority'],
-      [1013, 'electing'],
-    ]);
+    const kinds = [1001, 1025, 1013].map((region) => regionStatus(world, region).kind);
+    expect(kinds).toEqual(['no-majority', 'no-majority', 'electing']);
   });
 });
 
@@ -86,38 +77,19 @@ describe('a network partition', () => {
     expect(reachesMajority(still, 1021, 's2')).toBe(false);
   });
 
-  test('two leaders raise an alarm', () => {
-    expect(alarmsIn(partitioned)).toContainEqual([1021, 'rivals']);
+  test('a Region can have two leaders', () => {
+    expect(regionStatus(world, 1021).kind).toBe('rivals');
   });
 });
 
-test('three of 300 Regions raise alarms, the most urgent first', () => {
-  expect(alarmsIn(bigFixture())).toEqual([
-    [117, 'electing'],
-    [203, 'old-lock'],
-    [271, 'lag'],
-  ]);
-});
-
-test('the alarm for a missing majority comes first', () => {
-  const world = worldOf(deadStore);
-  for (const store of ['s1', 's3']) {
-    const node = ownEntry(world, own(world, world, 'nodes'), store);
-    if (node !== undefined) node.status = 'down';
-  }
-  const [first] = alarmsOf(world, deadStore.at);
-  expect(first?.kind).toBe('no-majority');
-});
-
-test('in a joint configuration, the alarm checks both sets of voters', async () => {
+test('in a joint configuration, a Region needs a majority in both sets of voters', async () => {
   const lab = await labOf(7, { stores: 5, settings: { 'replication.max-replicas': 5 } });
   await runAll(lab, ["wait until {region('r1').stores.length == 5 && quiet()}", 'wait 1s']);
   await runAll(lab, ['joint r1 -s3,-s4']);
   for (let i = 0; i < 100 && !isJoint(membersIn(lab.world, 1)); i++) await lab.run('wait 10ms');
   expect(isJoint(membersIn(lab.world, 1))).toBe(true);
   await runAll(lab, ['kill s1', 'kill s2']);
-  const alarms = alarmsOf(lab.world, lab.world.at);
-  expect(alarms.map(({ kind }) => kind)).toEqual(['no-majority']);
+  expect(regionStatus(lab.world, 1).kind).toBe('no-majority');
 });
 
 test('two worlds keep their own maps', () => {

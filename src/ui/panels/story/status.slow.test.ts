@@ -7,7 +7,6 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { below, newRng } from '../../../base/rng.ts';
 import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/activity-narration.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
-import { alarmsOf } from '../../../projections/topics/status/alarms.ts';
 import { storesOf } from '../../../projections/topics/cluster/selectors.ts';
 import {
   regionStatus,
@@ -59,7 +58,6 @@ interface Reader {
   readonly claims: Readonly<Record<RegionStatus['kind'], RegExp>>;
 }
 
-const NO_ALARM = /^$|old-lock|lag/;
 const GUIDE_VACANT = /^(leader-out|electing|tied|unled)$/;
 const GUIDE_CALM = /^(?!(starting|stopped|forced|leader-out|electing|tied|unled)$)/;
 const BAND_NO_LEADER = /^no (working )?leader$/;
@@ -79,23 +77,6 @@ const READERS: Readonly<Record<string, Reader>> = {
       impaired: /, leader of term/,
       rivals: / leaders\|/,
       led: /^S\d+ leads\|/,
-    },
-  },
-  alarm: {
-    read(world, region) {
-      const alarm = alarmsOf(world, world.at).find((each) => each.region === region);
-      return alarm?.kind ?? '';
-    },
-    claims: {
-      starting: NO_ALARM,
-      absent: NO_ALARM,
-      forced: /forced/,
-      'no-majority': /no-majority/,
-      electing: /electing/,
-      leaderless: /leaderless/,
-      impaired: /impaired/,
-      rivals: /rivals/,
-      led: NO_ALARM,
     },
   },
   guide: {
@@ -130,11 +111,9 @@ const READERS: Readonly<Record<string, Reader>> = {
   },
 };
 
-/** Returns the pattern that a view's text must match. The alarm and the narrator deliberately omit some statuses. */
+/** Returns the pattern that a view's text must match. The narrator deliberately omits some statuses. */
 function expectedClaim(name: string, world: World, region: RegionId): RegExp | undefined {
   const status = regionStatus(world, region);
-  const hasLed = world.timeline.terms[region]?.some(({ leader }) => leader !== null) ?? false;
-  if (name === 'alarm' && status.kind === 'leaderless' && !hasLed) return NO_ALARM;
   // For a bad disk, the narrator reports the disk, and does not report a missing leader or an election.
   if (name === 'guide' && labelOf(status).startsWith('impaired/disk')) return GUIDE_CALM;
   // While a request waits for PD, the narrator reports that wait instead of the missing leader.
