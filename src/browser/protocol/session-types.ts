@@ -87,7 +87,6 @@ export type Notice = { readonly id: number } & (
   /** Replaying a link or recording produced different events than the original run. `cluster` keeps the original recording. */
   | {
       readonly kind: 'link-differs' | 'recording-differs';
-      readonly otherBuild: boolean;
       readonly divergence: Divergence;
       readonly cluster: string;
     }

@@ -78,7 +78,6 @@ async function compare(
   );
   cluster.notice({
     kind: build === undefined ? 'recording-differs' : 'link-differs',
-    otherBuild: build !== cluster.running?.lab.version.build,
     divergence,
     cluster: id,
   });
