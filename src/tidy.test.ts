@@ -345,17 +345,23 @@ describe('layers', () => {
     expect(importProblem(path, name) === null).toBe(allowed);
   });
 
-  test('folders have no import cycles', () => {
-    const uses = new Map<string, Set<string>>();
+  // The linter finds cycles of static imports only. A worker's entry file is started, not imported.
+  test('files and folders have no import cycles', () => {
+    const files = new Map<string, Set<string>>();
+    const folders = new Map<string, Set<string>>();
+    const link = (uses: typeof files, from: string, to: string): void => {
+      if (from !== to) uses.set(from, (uses.get(from) ?? new Set<string>()).add(to));
+    };
     for (const path of sources.filter((path) => /\.(tsx?|mjs)$/.test(path) && !isTest(path)))
       for (const name of importsOf(read(path)).filter((name) => /^\..*\.(tsx?|mjs)$/.test(name))) {
-        const from = folderOf(path);
-        const to = folderOf(posix.join(posix.dirname(path), name));
-        if (from !== to) uses.set(from, (uses.get(from) ?? new Set<string>()).add(to));
+        const target = posix.join(posix.dirname(path), name);
+        if (!target.endsWith('.worker.ts')) link(files, path, target);
+        link(folders, folderOf(path), folderOf(target));
       }
-    expect(findCycle(uses)).toEqual([]);
-    uses.set('src/base', new Set(['src/tikv']));
-    expect(findCycle(uses)).toEqual(['src/base', 'src/tikv', 'src/base']);
+    expect(findCycle(files)).toEqual([]);
+    expect(findCycle(folders)).toEqual([]);
+    folders.set('src/base', new Set(['src/tikv']));
+    expect(findCycle(folders)).toEqual(['src/base', 'src/tikv', 'src/base']);
   });
 
   test('every form of import is recognized', () => {

@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { root } from './project.mjs';
 import { licenseNotices } from './licenses.mjs';
 
-/** @typedef {{ name: string, version: string, license: string, folder: string }} Package */
+/** @typedef {import('./licenses.mjs').Package} Package */
 
 /** @returns {import('vite').Plugin} */
 export const bundledPackages = () => ({

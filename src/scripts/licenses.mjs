@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './project.mjs';
 
-/** @typedef {import('./bundled-packages.mjs').Package} Package */
+/** @typedef {{ name: string, version: string, license: string, folder: string }} Package */
 
 const LUKE_EDWARDS = 'Luke Edwards <luke.edwards05@gmail.com> (https://lukeed.com)';
 

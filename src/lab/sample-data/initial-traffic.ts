@@ -4,7 +4,7 @@ import { PEOPLE } from '../../base/people.ts';
 import { FIRST_TRAFFIC } from '../../projections/topics/traffic/traffic-cluster.ts';
 import type { ClusterStart, Recording } from '../../sim/recording.ts';
 import { SECOND } from '../../tikv/ids.ts';
-import { startWithRequests } from './sample-writes.ts';
+import { startWithRequests } from './cluster-copy.ts';
 import { KEYS_MAX } from '../syntax/argument-limits.ts';
 
 /** Records the Traffic page's initial run. Its keys are raw in every dialect, and never convert. */

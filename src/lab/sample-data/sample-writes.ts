@@ -2,14 +2,11 @@
 
 import type { Dialect } from '../../projections/state/dialect.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { Conductor } from '../../sim/conductor.ts';
-import type { Mark } from '../../sim/mark.ts';
-import { memoryHosts } from '../../sim/memory-hosts.ts';
-import type { JournalRecord } from '../../sim/record.ts';
+import type { Conductor } from '../../sim/conductor.ts';
 import type { ClusterStart, Recording } from '../../sim/recording.ts';
 import { replayOn } from '../../sim/replay.ts';
-import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros } from '../../tikv/ids.ts';
+import { startCopy, startWithRequests } from './cluster-copy.ts';
 
 /** How a new cluster starts out. `empty` stops just before the first election, while the others have a leader and data. */
 export type Opening = 'empty' | 'samples' | 'traffic';
@@ -32,9 +29,6 @@ export async function runOpening(
 /** The sample keys that a new user sees. Each write is one log entry. */
 const FIRST_WRITES = { ann: '100', bob: '70', joe: '30' } as const;
 export const isSampleName = (key: Bytes): boolean => Object.hasOwn(FIRST_WRITES, key);
-const ANSWER_TIMEOUT: Micros = 10_000_000;
-/** How long to keep running after the last response, so that every store has applied the write. */
-const SETTLE_TIME: Micros = 600_000;
 
 /** Writes the sample keys in an in-memory cluster, and returns its recording. */
 export async function firstWrites(plan: ClusterStart, dialect: Dialect): Promise<Recording> {
@@ -48,30 +42,6 @@ export async function firstWrites(plan: ClusterStart, dialect: Dialect): Promise
     isOpening: true,
   } as const;
   return (await startWithRequests(plan, puts, mark)).recording();
-}
-
-const startCopy = (
-  { edition, seed, cluster }: ClusterStart,
-  onRecords: (records: readonly JournalRecord[]) => void,
-): Promise<Conductor> =>
-  Conductor.start({ edition, seed, cluster, hosts: memoryHosts(), onRecords });
-
-/** Starts an in-memory cluster and runs these requests on it, one after another. */
-export async function startWithRequests(
-  plan: ClusterStart,
-  requests: readonly ClientRequest[],
-  mark: Mark,
-): Promise<Conductor> {
-  let ended = 0;
-  const conductor = await startCopy(plan, (records) => {
-    ended += records.filter(({ event }) => event.type === 'client/op-ended').length;
-  });
-  for (const [i, request] of requests.entries()) {
-    await conductor.give({ type: 'request', client: 'c1', request }, { mark });
-    await conductor.advance(conductor.now + ANSWER_TIMEOUT, () => ended > i);
-  }
-  await conductor.advance(conductor.now + SETTLE_TIME);
-  return conductor;
 }
 
 /** A new cluster is first shown this long before its first election timeout. */
