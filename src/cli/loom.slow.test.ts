@@ -82,13 +82,13 @@ test('--edition overrides a script’s header and a recording’s own edition', 
   expect(err).toContain('--edition: `0` is not an edition.');
 });
 
-test('a failed script gets a hint about editions if one may be the cause, and an empty script gets a warning', async () => {
+test('a failed script names its line, and an empty script gets a warning', async () => {
   // Simulate a slow machine, so that a progress report is due during startup, before any script line is running.
   const later = performance.now() + 60_000;
   vi.spyOn(performance, 'now').mockReturnValue(later);
   writeFileSync(file('stops.loom'), 'history --x\n');
   expect(await runCli('run', file('stops.loom'))).toBe(1);
-  expect(err).toMatch(/^Line 1, [^]*make its first line: edition 1/);
+  expect(err).toMatch(/^Line 1, at .*Unexpected `--x`/);
   writeFileSync(file('empty.loom'), '# Later.\nstores 1\n');
   expect(await runCli('run', file('empty.loom'))).toBe(0);
   expect(err).toContain('This script has no commands');

@@ -8,7 +8,6 @@ import { readLine } from '../lab/console/console.ts';
 import { InOrder } from '../lab/script-runs/in-order.ts';
 import { storyLineOf } from '../lab/syntax/story-line.ts';
 import { storyLineFailure } from '../lab/script-runs/story-rules.ts';
-import type { ConsoleNames } from '../lab/syntax/console-names.ts';
 import type { LineAction } from '../lab/verbs/verb.ts';
 import { notSettledWords } from '../projections/explanations/narrator/unsettled.ts';
 import { isSettled } from '../projections/topics/clients/client-status.ts';
@@ -38,10 +37,6 @@ export class PlaygroundConsole {
   constructor(playground: Playground, actions: ConsoleActions) {
     this.#playground = playground;
     this.#actions = actions;
-  }
-
-  names(): ConsoleNames {
-    return this.#playground.lab.names();
   }
 
   /** Runs one line and prints its result. Returns why it was refused, or null. */

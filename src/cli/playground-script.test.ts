@@ -20,7 +20,7 @@ test.each([
   const read = readScript(`edition 2\n${lines}`);
   if (!read.ok) throw new Error(read.reason);
   const running = new PlaygroundScript(read.script, (text) => printed.push(text));
-  void running.run({ run, names: () => ({ nodes: ['s1'], regions: [] }) });
+  void running.run({ run });
   await settle();
   expect([running.finish(), printed]).toEqual([exitCode, words]);
 });

@@ -1,7 +1,6 @@
 // Runs `--script` alongside a playground's client programs. A playground can end at any time, so this reports how far the
 // script got.
 
-import { syntaxRemedies } from '../lab/script-runs/script-advice.ts';
 import type { Script, ScriptLine } from '../lab/script-runs/script.ts';
 import type { PlaygroundConsole } from './playground-console.ts';
 
@@ -17,15 +16,14 @@ export class PlaygroundScript {
     this.#say = say;
   }
 
-  async run(console: Pick<PlaygroundConsole, 'run' | 'names'>): Promise<void> {
+  async run(console: Pick<PlaygroundConsole, 'run'>): Promise<void> {
     for (const line of this.#script.lines) {
       this.#line = line;
       const refusal = await console.run(line.text, this.#script.waits);
       this.#line = null;
       if (refusal === null) continue;
       this.#hasFailed = true;
-      const reason = `The script stopped at line ${line.number}: ${refusal}`;
-      this.#say([reason, ...syntaxRemedies(this.#script, line, console.names())].join('\n'));
+      this.#say(`The script stopped at line ${line.number}: ${refusal}`);
       return;
     }
     if (this.#script.lines.length > 0) this.#say('The script has ended.');

@@ -39,7 +39,6 @@ import { historiesInMemory } from '../lab/in-memory/memory-histories.ts';
 import { TerminalProgress } from './progress.ts';
 import { inLine } from '../lab/script-runs/in-line.ts';
 import { readScript, setSetting, type Script } from '../lab/script-runs/script.ts';
-import { syntaxRemedies } from '../lab/script-runs/script-advice.ts';
 import { blockedWords } from '../lab/script-runs/unanswered.ts';
 import { ScriptRun } from '../lab/script-runs/script-run.ts';
 import { ExitError, readOptions, rejectProblem, usageError } from './exit-error.ts';
@@ -214,7 +213,7 @@ async function runScript(script: Script, plan: Plan, readers: RunReaders): Promi
     if (!answer.ok) {
       const excerpt = answer.from === null ? '' : underlined(text, answer.from, answer.to ?? 0);
       const reason = `Line ${number}, at ${clock(lab.conductor.now)}: ${answer.reason}${excerpt}`;
-      throw new ExitError(1, [reason, ...syntaxRemedies(script, each, lab.names())].join('\n'));
+      throw new ExitError(1, reason);
     }
     warn(warnings);
     const { printer } = readers;

@@ -52,14 +52,6 @@ async function messagesFor(lines: string): Promise<string> {
   return made.ok ? made.notes.join('\n') : made.reason;
 }
 
-test.each([
-  ['history --x', ['edition 1', 'edition 1']],
-  ['edition 2; history --x', []],
-  ['kil s1', []],
-])('`%s` gets the suggestions %j', async (lines, remedies) => {
-  expect((await messagesFor(lines)).match(/edition \d/g) ?? []).toEqual(remedies);
-});
-
 test('a line that cannot take effect says why, and holds up no later line', async () => {
   expect(await messagesFor('pause pd1; begin; kill s1')).toMatch(
     /^Line 2: This line did not take effect within 30\.0.s.*PD.*&\./,

@@ -2,7 +2,6 @@
 
 import { startInMemory } from '../lab/in-memory/in-memory.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import { syntaxRemedies } from '../lab/script-runs/script-advice.ts';
 import { ScriptRun, type RanLine } from '../lab/script-runs/script-run.ts';
 import { readScript } from '../lab/script-runs/script.ts';
 import { t } from '../language/translate.ts';
@@ -44,10 +43,7 @@ export async function recordingOfScript(
     return refuse(isLong ? tooLongWords() : errorAtLine((error as Error).message));
   }
   const last = ran.at(-1);
-  if (last?.answer.ok === false) {
-    const remedies = syntaxRemedies(read.script, last, lab.names());
-    return refuse([errorAtLine(last.answer.reason), ...remedies].join('\n'));
-  }
+  if (last?.answer.ok === false) return refuse(errorAtLine(last.answer.reason));
   const notes = [...warnings, ...ran.flatMap((line) => line.warnings)];
   if (unanswered !== null) notes.push(unanswered);
   return { ok: true, recording: lab.export(), notes };
