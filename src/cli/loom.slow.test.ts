@@ -70,12 +70,9 @@ test('--without leaves a command out of a script, and saves and traces the chang
 
 test('--edition overrides a script’s header and a recording’s own edition', async () => {
   const script = 'seed 5\nwait 3s\nbegin\nget ann --path replica --store s2\nwait 1s\n';
-  writeFileSync(file('n.loom'), `edition 2\n${script}history --x\n`);
-  expect(await runCli('run', file('n.loom'), '--quiet')).toBe(1);
-  expect(err).not.toContain('name that version’s edition');
+  writeFileSync(file('n.loom'), `edition 2\n${script}`);
   const saved = file('n.json');
   expect(await runCli('run', file('n.loom'), '--quiet', '--edition', '1', '--save', saved)).toBe(0);
-  expect(err).toContain('Line 7: Edition 1 accepts this line.');
   expect(await runCli('run', saved, '--quiet', '--edition', '2')).toBe(0);
   expect(out.match(/^hash .*/gm)).toEqual(['hash 5f9a395acd39ffbc', 'hash 49126ea9e9cb5cab']);
   expect(await runCli('run', saved, '--edition', '0')).toBe(2);

@@ -51,7 +51,7 @@ export class PlaygroundConsole {
     const story = storyLineOf(line);
     if (story?.word === 'say' || story?.word === 'title') say(story.rest);
     if (story !== null) return storyLineFailure(story, (text) => lab.evaluate(text));
-    const read = readLine(line, lab.names(), lab.edition);
+    const read = readLine(line, lab.names());
     if (!read.ok) return read.reason;
     const { action } = read;
     const { live } = this.#playground;
@@ -110,7 +110,6 @@ export class PlaygroundConsole {
     const playground = this.#playground;
     const answer = await playground.run(line);
     if (!answer.ok) return answer.reason;
-    if ('warning' in answer && answer.warning !== undefined) say(answer.warning);
     if (answer.kind === 'text') say(answer.text);
     if (answer.kind === 'link') say(answer.fragment);
     if (answer.kind !== 'command') return null;

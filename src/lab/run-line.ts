@@ -33,7 +33,7 @@ export async function runSetupLine(
   line: string,
   isOpening: boolean,
 ): Promise<RunAnswer> {
-  const read = readLine(line, lab.names(), lab.edition);
+  const read = readLine(line, lab.names());
   if (!read.ok || read.action.type !== 'command') return runAsSetup(lab, line);
   const { command } = read.action;
   if (command.type === 'tune') return giveTuning(lab, command, isOpening);
@@ -76,7 +76,7 @@ export function beginLine(
     return answered(
       lab.refuse('bad-line', t('A console line must be a string, such as `kill s1`.')),
     );
-  const read = readLine(line, lab.names(), lab.edition);
+  const read = readLine(line, lab.names());
   if (!read.ok) {
     // If the challenge forbids this command anyway, report that instead of the syntax error.
     const ban = whyStartForbidden(line);
@@ -97,16 +97,14 @@ type InstantAction = Exclude<LineAction, { type: 'wait' | 'until' | 'settle' | '
 async function runWithNotes(
   lab: LabCore,
   action: InstantAction,
-  { background, warning }: ReturnType<typeof readLine> & { ok: true },
+  { background }: ReturnType<typeof readLine> & { ok: true },
   allowance?: Allowance,
 ): Promise<RunAnswer> {
   const noteSource = action.type === 'command' && action.note;
   const note = typeof noteSource === 'function' ? await noteSource(lab.world) : noteSource;
   const answer = await runAction(lab, action, allowance);
-  if (!answer.ok || (answer.kind !== 'command' && answer.kind !== 'text')) return answer;
-  const warned = { ...answer, ...(warning && { warning }) };
-  if (warned.kind === 'text') return warned;
-  return { ...warned, ...(background && { background }), ...(note && { note }) };
+  if (!answer.ok || answer.kind !== 'command') return answer;
+  return { ...answer, ...(background && { background }), ...(note && { note }) };
 }
 
 async function runAction(

@@ -60,7 +60,7 @@ test('a printed command contains no control characters and can be parsed again',
       const command = { type: 'request', client: 'c1', request: { type: 'get', key } } as const;
       const line = printCommand(command);
       expect(line).not.toMatch(/\p{Cc}/u);
-      expect(readLine(line, lab.names(), lab.edition)).toMatchObject({ action: { command } });
+      expect(readLine(line, lab.names())).toMatchObject({ action: { command } });
     }),
     { seed: 1 },
   );

@@ -237,7 +237,10 @@ function eventType(journal: JournalTail, value: CallArgument | undefined): strin
 
 const peerStore = (replica: Replica) => replica.store;
 
-/** Up to this engine version, `region().stores` included removed replicas on dead stores, and old scripts may rely on that. */
+/**
+ * Up to this edition, `region().stores` included removed replicas on dead stores. A stored lesson that names such an
+ * edition may wait for that, and so may the challenge of a hand-in from it.
+ */
 const LAST_EDITION_WITH_GHOSTS = 2;
 
 /** Detects a removed replica that lingers in the state because its store is gone for good and never saw the removal. */

@@ -5,10 +5,8 @@
 import { ALL_CLIENTS } from '../../sim/cluster-config.ts';
 import { bytesOf } from '../../base/bytes.ts';
 import { toHalfWidth } from '../../base/full-width.ts';
-import { paragraph, t } from '../../language/translate.ts';
-import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
+import { t } from '../../language/translate.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { printCommand } from '../commands/print-command.ts';
 import { CURLY, straightened } from '../syntax/curly-quotes.ts';
 import { readFullWidth } from './full-width-line.ts';
 import { Args } from '../syntax/line-args.ts';
@@ -21,13 +19,7 @@ import { looksLikeSchedule } from './schedule-shape.ts';
 import type { LineAction } from '../verbs/verb.ts';
 
 export type LineRead =
-  | {
-      readonly ok: true;
-      readonly action: LineAction;
-      readonly background: boolean;
-      /** Set if later engine versions reject the line or interpret it differently. */
-      readonly warning?: string;
-    }
+  | { readonly ok: true; readonly action: LineAction; readonly background: boolean }
   | Omit<LineRefused, 'at'>;
 
 export const LINE_LENGTH_MAX = 100_000;
@@ -44,7 +36,7 @@ export const withoutTools = (line: string): string =>
   line.replace(CTL_PREFIX, (prefix) => ' '.repeat(prefix.length));
 
 /** Parses a line, resolving names against `names`. Bad input never throws. */
-export function readLine(line: string, names: ConsoleNames, edition = NEWEST_EDITION): LineRead {
+export function readLine(line: string, names: ConsoleNames): LineRead {
   if (line.length > LINE_LENGTH_MAX)
     return {
       ok: false,
@@ -54,8 +46,7 @@ export function readLine(line: string, names: ConsoleNames, edition = NEWEST_EDI
       to: null,
     };
   const read = withQuoteRetry(line, (text) => readAsTyped(text, names));
-  const newest = read.ok || toHalfWidth(line) === line ? read : readInAnyWidth(line, names);
-  const result = edition === FIRST_EDITION ? asFirstEdition(line, names, newest) : newest;
+  const result = read.ok || toHalfWidth(line) === line ? read : readInAnyWidth(line, names);
   if (result.ok || !looksLikeSchedule(line)) return result;
   const reason = t(
     'This looks like a schedule, which the console does not run. Give it to `loom schedule`, or paste it into the page’s palette.',
@@ -73,36 +64,10 @@ function withQuoteRetry(line: string, parse: (line: string) => LineRead): LineRe
 
 /** Parses a line with full-width characters. Retries with straight quotes, because CJK input methods also type curly ones. */
 const readInAnyWidth = (line: string, names: ConsoleNames): LineRead =>
-  withQuoteRetry(line, (typed) =>
-    readFullWidth(typed, (text) => readAsTyped(text, names, { typed })),
-  );
-
-/** Parses a line as engine version 1 did, so that old scripts keep their meaning. Falls back to `newest`. */
-function asFirstEdition(line: string, names: ConsoleNames, newest: LineRead): LineRead {
-  const old = readAsTyped(line, names, { isFirstEdition: true });
-  if (!old.ok) return newest;
-  const oldCommand = commandLine(old.action);
-  const oldMeaning =
-    oldCommand === null
-      ? t('Edition 1 accepts this line.')
-      : t('Edition 1 reads this line as `{line}`.', { line: oldCommand });
-  const newCommand = newest.ok ? commandLine(newest.action) : null;
-  if (newest.ok && newCommand === oldCommand) return newest;
-  const newMeaning = newest.ok
-    ? t('Later editions read `{line}`.', { line: String(newCommand) })
-    : t('Later editions refuse it: {reason}', { reason: newest.reason });
-  return { ...old, warning: paragraph([oldMeaning, newMeaning]) };
-}
-
-const commandLine = (action: LineAction): string | null =>
-  action.type === 'command' ? printCommand(action.command) : null;
+  withQuoteRetry(line, (typed) => readFullWidth(typed, (text) => readAsTyped(text, names, typed)));
 
 /** Parses a line without corrections. Keys and values come from `typed`, to keep any full-width characters. */
-function readAsTyped(
-  line: string,
-  names: ConsoleNames,
-  { isFirstEdition = false, typed = line } = {},
-): LineRead {
+function readAsTyped(line: string, names: ConsoleNames, typed = line): LineRead {
   const { text, typedAt } = withBraces(withoutTools(line));
   try {
     const { tokens, background } = readWords(text);
@@ -113,7 +78,6 @@ function readAsTyped(
     const action = actionOf(typed === line ? tokens : tokens.map(withTypedBytes), names, {
       end: text.length,
       isPdCtl: PD_CTL.test(line),
-      isFirstEdition,
     });
     const placed = action.type === 'until' ? { ...action, from: typedAt(action.from) } : action;
     return { ok: true, action: placed, background };
@@ -151,7 +115,7 @@ export function withBraces(line: string): { text: string; typedAt: (at: number) 
 function actionOf(
   tokens: readonly Token[],
   names: ConsoleNames,
-  line: { readonly end: number; readonly isPdCtl: boolean; readonly isFirstEdition: boolean },
+  line: { readonly end: number; readonly isPdCtl: boolean },
 ): LineAction {
   const words = [...tokens];
   const client = readClientPrefix(words, names);

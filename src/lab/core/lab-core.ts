@@ -16,7 +16,7 @@ import { evaluate } from '../../base/expression-interpreter.ts';
 import { parseExpression } from '../../base/expression-parser.ts';
 import type { Value, Vocabulary } from '../../base/expression.ts';
 import type { Marked } from '../../sim/mark.ts';
-import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import type { Command } from '../../sim/command.ts';
@@ -71,7 +71,7 @@ interface Supervisor {
 export interface LabOptions {
   readonly loom: string;
   readonly build: string;
-  /** The engine version that a script asked for, which affects how console lines are parsed. Defaults to the newest. */
+  /** The edition that a script or a program asked for. Defaults to the newest, even for a lesson that names another. */
   readonly edition?: number;
   /** What lines and conditions mean. Defaults to the edition's dialect in the library. */
   readonly dialect?: Dialect;
@@ -112,7 +112,7 @@ export class LabCore {
   marksAsSetup = false;
   /** The remote cluster that this lab mirrors, or null if it runs its own. */
   upstream: Upstream | null = null;
-  /** The engine version, which affects how console lines are parsed. */
+  /** The edition, which affects the commands that lines such as `try` and `undo` issue. */
   readonly edition: number;
   readonly #options: LabOptions;
   /** Returns the lazily loaded code from deferred-parts.ts. */
@@ -337,8 +337,6 @@ export class LabCore {
     const mark = this.marksAsSetup ? asSetup(options.mark) : options.mark;
     const refusal = inLanguage(() => this.#refusalOf(command));
     if (refusal !== null) return lineRefused(refusal, this.now());
-    // Engine version 1 accepts a command that exceeds a limit, with a warning. Later versions have rejected it by now.
-    const overLimit = this.edition === FIRST_EDITION ? keyLengthProblem(command) : null;
     // Print the line first, because the command may change the kind of key that a plain line means.
     const line = printCommandIn(this.world, command);
     const { refused: earlierPdRefusal } = this.world.pd;
@@ -358,13 +356,7 @@ export class LabCore {
       .since(recordsBefore)
       .find(({ event }) => event.type === 'command/given' && event.command.type === command.type);
     const record = must(commandRecord, 'the record of a command').n;
-    const warning = overLimit !== null && {
-      warning: paragraph([
-        t('Edition 1 accepts this line.'),
-        t('Later editions refuse it: {reason}', { reason: overLimit.reason }),
-      ]),
-    };
-    return { ok: true, kind: 'command', line, command, record, op: issued.op, at, ...warning };
+    return { ok: true, kind: 'command', line, command, record, op: issued.op, at };
   }
 
   /** Returns why the command must not be sent to the cluster, or null if it is allowed. */
@@ -372,11 +364,12 @@ export class LabCore {
     const forbidden =
       this.#supervisor?.hasBegun === true ? this.#supervisor.refusal(command) : null;
     if (forbidden !== null) return refuse(forbidden, 'challenge-forbids');
-    const problem =
+    return (
       this.#validator.problem(command, this.conductor.commands) ??
       this.#noHeldCommitProblem(command) ??
-      leaderSplitProblem(this.world, this.edition, command);
-    return problem ?? (this.edition === FIRST_EDITION ? null : keyLengthProblem(command));
+      leaderSplitProblem(this.world, this.edition, command) ??
+      keyLengthProblem(command)
+    );
   }
 
   /** Rejects `continue` if the client has no paused commit. The simulator cannot check this, and would record a no-op. */

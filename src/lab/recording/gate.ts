@@ -38,7 +38,7 @@ export class CommandValidator {
   }
 }
 
-/** Checks a command against the limit on key length, which engine version 1 did not have. */
+/** Checks a new command against the limit on key length. A recording from edition 1 may exceed it, and still replays. */
 export function keyLengthProblem(command: Command): Refused | null {
   if (!hasLongKey(withTypedKeys(command))) return null;
   return refuse(

@@ -40,7 +40,7 @@ export interface LineStart {
 
 /** Returns null if the line has no effect to wait for. */
 export function lineStart(lab: LabCore, line: string): LineStart | null {
-  const read = readLine(line, lab.names(), lab.edition);
+  const read = readLine(line, lab.names());
   if (!read.ok || !['command', 'try', 'undo'].includes(read.action.type)) return null;
   const { now, commands } = lab.conductor;
   return { at: now, commands: commands.length, isBackground: read.background };

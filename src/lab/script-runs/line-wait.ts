@@ -56,7 +56,7 @@ export function beginLineWait(lab: LabCore, wait: LineWait): PolledWait {
 }
 
 function pauseOf(lab: LabCore, line: string): Pick<LineWaitAnswer, 'pause'> {
-  const read = readLine(line, lab.names(), lab.edition);
+  const read = readLine(line, lab.names());
   if (!read.ok) return {};
   const { action } = read;
   const isPause = action.type === 'wait' || action.type === 'until' || action.type === 'settle';
@@ -73,7 +73,7 @@ function conditionOf(lab: LabCore, wait: LineWait): () => boolean {
     case 'settle':
       return () => isSettled(lab.world);
     case 'client': {
-      const read = readLine(wait.line, lab.names(), lab.edition);
+      const read = readLine(wait.line, lab.names());
       return clientWait(lab.world, read, (op) => !background.has(op));
     }
     case 'effect':

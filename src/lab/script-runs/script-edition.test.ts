@@ -1,53 +1,56 @@
-// Tests that a script that pins an edition (engine version) runs as it did in that release.
+// Tests how a script names an edition (engine version), and that this leaves the console's grammar alone.
 import { expect, test } from 'vitest';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import { replay } from '../../sim/replay.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
-import { printCommand } from '../commands/print-command.ts';
 import { readLine } from '../console/console.ts';
 import { startInMemory } from '../in-memory/in-memory.ts';
 import { KEY_BYTES_MAX } from '../recording/limits.ts';
+import { readRecording } from '../recording/recording-format.ts';
 import { readScript } from './script.ts';
 
 const NAMES = { nodes: ['pd1', 's1', 's2', 's3', 'c1'], regions: [1] };
 
-test.each([
-  ['history --x', null],
-  ['locks --x --y', null],
-  ['region key --txn', null],
-  ['region keys a --x', null],
-  ['scan a --x', "scan a '--x' limit 100"],
-  ['scan a --reverse', "scan a '--reverse' limit 100"],
-  ['scan --keys-only z', "scan '--keys-only' z limit 100"],
-  ['txn-get --path', "txn-get '--path'"],
-  ['txn-scan --store s1', "txn-scan '--store' s1 limit 100"],
-  ['lock a --nowait --wait 1s', 'lock a --nowait'],
-  ['lock a --path lease', "lock a '--path' lease"],
-  ['read a --store s1', "read a '--store' s1"],
-  ['split --txn', "split '--txn'"],
-  ['split r1 --txn', 'operator add split-region r1 --policy approximate'],
-  ['split-at-leader r1 --space txn at s1', 'split-at-leader r1 at s1'],
-  ['operator add split-region r1 --policy scan --keys m', 'operator add split-region r1 --keys m'],
-  ['operator add split-region r1 --txn', 'operator add split-region r1 --policy approximate'],
-  ['config placement-rules set g voter=3 --txn', 'config placement-rules set g voter=3'],
-  ['config region-label set g schedule=deny --txn', 'config region-label set g schedule=deny'],
-])('edition 1 reads `%s` as it did then, with a warning', (line, meant) => {
-  const read = readLine(line, NAMES, 1);
-  if (!read.ok) throw new Error(read.reason);
-  expect(read.action.type === 'command' ? printCommand(read.action.command) : null).toBe(meant);
-  expect(read.warning).toMatch(/^Edition 1 .* Later editions /);
-  expect(readLine(line, NAMES, 2)).not.toHaveProperty('warning');
-});
-
-test('edition 1 reads every other line as today, without a warning', () => {
-  for (const line of ['put a 1', 'scan a z --reverse', 'wait 5 s', 'split --txn m', 'kill s9'])
-    expect(readLine(line, NAMES, 1)).toEqual(readLine(line, NAMES));
-});
-
-test('edition 1 has no limit on keys', async () => {
+test('edition 1 has the same grammar as the others', async () => {
   const lab = await startInMemory({ edition: 1 });
-  expect(await lab.run(`put ${'k'.repeat(KEY_BYTES_MAX + 1)} 1`)).toMatchObject({
-    ok: true,
-    warning: expect.stringContaining('8,192 bytes'),
+  expect(await lab.run('scan a --reverse')).toMatchObject({
+    command: { request: { reverse: true } },
   });
+  expect(await lab.run("scan a '--reverse'")).toMatchObject({
+    command: { request: { to: '--reverse' } },
+  });
+});
+
+test.each([
+  'history --x',
+  'locks --x --y',
+  'region key --txn',
+  'region keys a --x',
+  'scan a --x',
+  'txn-get --path',
+  'lock a --nowait --wait 1s',
+  'lock a --path lease',
+  'split --txn',
+  'split r1 --txn',
+  'split-at-leader r1 --space txn at s1',
+  'operator add split-region r1 --policy scan --keys m',
+  'operator add split-region r1 --txn',
+  'config placement-rules set g voter=3 --txn',
+  'config region-label set g schedule=deny --txn',
+])('`%s` is refused, because an option would be ignored or taken for a key', (line) => {
+  expect(readLine(line, NAMES)).toMatchObject({ kind: 'bad-line' });
+});
+
+test('a key that is too long is refused in edition 1, but a recording that has one replays', async () => {
+  const lab = await startInMemory({ edition: 1 });
+  const key = 'k'.repeat(KEY_BYTES_MAX + 1);
+  expect(await lab.run(`put ${key} 1`)).toMatchObject({ kind: 'key-too-long' });
+  const request = { type: 'put', key, value: '1' } as const;
+  await lab.conductor.give({ type: 'request', client: 'c1', request });
+  const read = readRecording(lab.export());
+  if (!read.ok) throw new Error(read.reason);
+  const replayed = await replay(read.recording, { hosts: memoryHosts() });
+  expect(replayed.commands).toMatchObject([{ command: { request } }]);
 });
 
 test('the header names an edition, and a caller can override it', () => {
@@ -56,8 +59,8 @@ test('the header names an edition, and a caller can override it', () => {
   expect(readScript('edition 1\nwait 1s', { edition: 2 })).toMatchObject({
     script: { edition: 2 },
   });
-  expect(readScript('edition 1\nSet ann 1')).toMatchObject({
-    script: { lines: [{ text: 'Set ann 1' }], warnings: [expect.stringMatching(/^Line 2: /)] },
+  expect(readScript('edition 1\nStores 2\nwait 1s')).toMatchObject({
+    script: { cluster: { stores: 2 } },
   });
 });
 

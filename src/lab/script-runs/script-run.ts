@@ -48,15 +48,13 @@ export class ScriptRun {
         if (!answer.ok) return;
         continue;
       }
-      const read = needsAnswers ? readLine(line.text, lab.names(), lab.edition) : null;
+      const read = needsAnswers ? readLine(line.text, lab.names()) : null;
       if (read !== null)
         await this.#waitFor(clientWait(lab.world, read, (op) => this.#awaited.has(op)));
       const at = lab.conductor.now;
       const awaitEffect = order?.follow(lab, line.text);
       const answer = await lab.run(line.text);
-      const notes = answer.ok
-        ? [quotesNote(line.text), 'warning' in answer && answer.warning, await awaitEffect?.()]
-        : [];
+      const notes = answer.ok ? [quotesNote(line.text), await awaitEffect?.()] : [];
       if (read?.ok === true) this.#awaited.note(lab.world, line.number, !read.background);
       const warnings = notes.flatMap((note) => (note ? inLine(line.number, note) : []));
       yield { ...line, at, answer, warnings };

@@ -87,12 +87,10 @@ export function readScript(
 ): Read<{ readonly script: Script }> {
   const head: Header = { stores: 3, clients: null, seed: 1, settings: {} };
   const lines: ScriptLine[] = [];
-  const warnings: string[] = [];
   let declared: number | null = null;
   let chosen: ScriptChoices = {};
   let isInHead = true;
   let isHidden = false;
-  const override = overrides.edition ?? null;
   const textLines = normalizeLines(text).split('\n');
   // A trailing newline does not start another line.
   if (textLines.at(-1) === '') textLines.pop();
@@ -129,21 +127,13 @@ export function readScript(
       chosen = choice.chosen;
       continue;
     }
-    const isOldCommand =
-      isInHead && (override ?? declared) === FIRST_EDITION && wasCommand(words, head);
-    if (isOldCommand) {
-      const warning = t(
-        'Edition 1 reads this line as a command, because its header is in lowercase. Later editions read it as part of the header.',
-      );
-      warnings.push(inLine(number, warning));
-    }
-    const result = isInHead && !isOldCommand ? applyHeaderLine(head, words) : IS_COMMAND;
+    const result = isInHead ? applyHeaderLine(head, words) : IS_COMMAND;
     if (result === null) continue;
     if (result !== IS_COMMAND) return refuse(inLine(number, result));
     lines.push({ number, text: line });
     isInHead = false;
   }
-  const edition = override ?? declared;
+  const edition = overrides.edition ?? declared;
   const meanings = meaningsOfEdition(edition);
   const { seed, stores, clients, settings } = head;
   const cluster = {
@@ -153,6 +143,7 @@ export function readScript(
   };
   const invalid = seedProblem(seed) ?? clusterProblem(cluster);
   if (invalid !== null) return refuse(invalid);
+  const warnings: string[] = [];
   if (lines.length === 0)
     warnings.push(
       t(
@@ -238,21 +229,12 @@ function readEditionLine(
   );
 }
 
-/** Checks whether engine version 1 treated this capitalized header line as a command. For example, `Set a 1` wrote a key. */
-function wasCommand([typed = '', ...args]: readonly string[], { stores }: Header): boolean {
-  const word = typed.toLowerCase();
-  if (word === typed) return false;
-  return word === 'set' || (word === 'stores' && Number(args.join(' ') || NaN) <= stores);
-}
-
 /** Applies a header line. Returns null on success, an error message, or `IS_COMMAND`. */
 function applyHeaderLine(
   head: Header,
   [typed = '', ...args]: readonly string[],
 ): string | null | typeof IS_COMMAND {
   const word = typed.toLowerCase();
-  // For backward compatibility, capitalized `Stores` and `Stores s1` are console commands rather than header lines.
-  if (word === 'stores' && typed !== word && !/^\d+$/.test(args.join(' '))) return IS_COMMAND;
   switch (word) {
     case 'stores':
     case 'clients':

@@ -34,8 +34,6 @@ export class Args {
   readonly names: ConsoleNames;
   /** Whether the line begins with `pd-ctl`, and so should get pd-ctl's output format. */
   readonly isPdCtl: boolean;
-  /** Whether to parse as engine version 1 did, which had fewer options and treated an unknown option as a key. */
-  readonly isFirstEdition: boolean;
   readonly #expectedSlots: ArgSlot[] | null;
   #next = 0;
   #followsKeys = true;
@@ -55,7 +53,6 @@ export class Args {
       names: ConsoleNames;
       wants?: ArgSlot[];
       isPdCtl?: boolean;
-      isFirstEdition?: boolean;
     },
   ) {
     this.#tokens = tokens.flatMap(optionParts);
@@ -64,7 +61,6 @@ export class Args {
     this.#typed = tokens;
     this.names = options.names;
     this.isPdCtl = options.isPdCtl === true;
-    this.isFirstEdition = options.isFirstEdition === true;
     this.#expectedSlots = options.wants ?? null;
   }
 
@@ -108,7 +104,7 @@ export class Args {
 
   /** Joins the number just consumed with the word at `place` if that word is its unit, as in `5 s` or `30 %`. */
   withUnit(token: Token, place = this.#next): Token {
-    const unit = this.isFirstEdition ? undefined : this.#tokens[place];
+    const unit = this.#tokens[place];
     if (unit?.type !== 'word' || !/^-?[\d.]+$/.test(token.text)) return token;
     if (unit.text !== '%' && durationOf(`1 ${unit.text}`) === null) return token;
     this.#tokens.splice(place, 1);
@@ -197,11 +193,6 @@ export class Args {
     return place >= 0;
   }
 
-  /** Rejects an argument that would be ignored or misread, except in engine version 1, which accepted such arguments. */
-  refuseMisleading(message: string, place: LinePlace | null): void {
-    if (!this.isFirstEdition) throw new LineProblem(message, place);
-  }
-
   /** Rejects options that belong to other commands, which would otherwise be mistaken for keys in a key list. */
   refuseOptions(names: readonly string[], remedy: string): void {
     const token = this.#tokens
@@ -211,7 +202,7 @@ export class Args {
           type === 'word' && names.some((name) => text.toLowerCase() === `--${name}`),
       );
     if (token !== undefined)
-      this.refuseMisleading(
+      throw new LineProblem(
         paragraph([t('`{word}` does not apply here.', { word: token.text }), remedy]),
         token,
       );
@@ -259,11 +250,10 @@ export class Args {
     return this.take(what, { type: 'key' });
   }
 
-  /** Consumes a key and its kind. Edition 1 always took the first word as the key, even `--txn`. */
+  /** Consumes a key and its kind. */
   keyInSpace(what: ArgumentName = 'key'): { readonly token: Token; readonly space: KeySpace } {
-    const first = this.isFirstEdition ? this.key(what) : null;
     this.readKind();
-    const token = first ?? this.key(what);
+    const token = this.key(what);
     return { token, space: this.kindOf(token.bytes) };
   }
 
@@ -273,7 +263,7 @@ export class Args {
    */
   readKind(needed = 0): void {
     if (this.#expectedSlots === null && this.#tokens.length - this.#next <= needed) return;
-    const isRaw = !this.isFirstEdition && this.flag('raw');
+    const isRaw = this.flag('raw');
     const isTxn = this.flag('txn');
     if (isRaw && isTxn) throw new LineProblem(t('Use either --raw or --txn, not both.'), null);
     if (isRaw || isTxn) this.namedKind = isRaw ? 'raw' : 'txn';
@@ -294,7 +284,7 @@ export class Args {
   optionalKey(what: ArgumentName = 'key'): Token {
     const token = this.key(what);
     if (token.type === 'word' && /^--[a-z]/i.test(token.text))
-      this.refuseMisleading(
+      throw new LineProblem(
         t('Unexpected `{word}`: {usage}. If you mean a key, put it in quotes.', {
           word: token.text,
           usage: this.#usage,

@@ -28,8 +28,6 @@ export type RunAnswer =
       readonly background?: boolean;
       /** A note if the command does something other than what the line seems to ask for. */
       readonly note?: string;
-      /** Set if the cluster runs an older engine version, and newer ones reject this line or interpret it differently. */
-      readonly warning?: string;
       readonly at: number;
     }
   /** The line started or stopped the clock, or changed its speed. */
@@ -50,7 +48,6 @@ export type RunAnswer =
       readonly kind: 'text';
       readonly text: string;
       readonly look?: QueryResult;
-      readonly warning?: string;
       readonly at: number;
     }
   /** The line was empty or a comment. */

@@ -35,7 +35,7 @@ const requestParser =
 const basicParser =
   (words: number, parse: (args: Args) => BasicRequest): Verb['read'] =>
   (args, client) => {
-    if (!args.isFirstEdition) args.readKind(words);
+    args.readKind(words);
     const request = parse(args);
     const isStatement = args.names.isInTransaction?.(client) === true && !isRawOnly(request);
     if (isStatement && args.namedKind === 'raw')
@@ -56,7 +56,7 @@ const basicParser =
 const rawParser =
   (words: number, parse: (args: Args) => ClientRequest): Verb['read'] =>
   (args, client) => {
-    if (!args.isFirstEdition) args.readKind(words);
+    args.readKind(words);
     const request = parse(args);
     const keys = keysNamed(request);
     const txnKey = keys.find((each) => args.kindOf(each) === 'txn');
@@ -82,8 +82,7 @@ const needsRawKeys = (line: string, txnKey?: Bytes): LineProblem =>
   );
 
 function pathOf(args: Args): { readonly read?: ReadPath } {
-  // Engine version 1 had no read paths in transactions, so it parses `--path` and `--store` as keys.
-  const read = args.isFirstEdition ? null : readPath(args);
+  const read = readPath(args);
   return read === null ? {} : { read };
 }
 
@@ -140,10 +139,8 @@ export const DATA_VERBS: readonly Verb[] = [
     example: 'scan a z limit 10',
     read: basicParser(1, (args) => {
       const read = readPath(args);
-      // Engine version 1 parses `--reverse` and `--keys-only` as keys.
-      const has = (flag: string): boolean => !args.isFirstEdition && args.flag(flag);
-      const reverse = has('reverse') && { reverse: true as const };
-      const keyOnly = has('keys-only') && { keyOnly: true as const };
+      const reverse = args.flag('reverse') && { reverse: true as const };
+      const keyOnly = args.flag('keys-only') && { keyOnly: true as const };
       return { ...scanOf(args), type: 'scan', ...(read && { read }), ...reverse, ...keyOnly };
     }),
   },
@@ -280,7 +277,7 @@ export const TXN_VERBS: readonly Verb[] = [
       const limit = args.option('wait', { type: 'duration' });
       const only = args.flag('if-exists') && { onlyIfExists: true as const };
       if (nowait && limit !== null)
-        args.refuseMisleading(t('Use either --nowait or --wait, not both.'), limit);
+        throw new LineProblem(t('Use either --nowait or --wait, not both.'), limit);
       args.refuseOptions(['path', 'store'], t('Only a leader can lock keys.'));
       const wait = nowait ? 0 : limit === null ? null : waitOf(limit);
       return { type: 'lock', keys: args.keys(), wait, ...only };

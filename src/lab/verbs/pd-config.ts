@@ -102,14 +102,14 @@ function keyRange(args: Args): Pick<SetRules, 'from' | 'to' | 'space'> {
     throw new LineProblem(t('--from must name a key before the one of --to.'), place);
   const isWhole = from === null && to === null;
   if (args.namedKind !== null && isWhole)
-    args.refuseMisleading(
+    throw new LineProblem(
       t(
         '--{kind} applies to the keys of --from and --to. Add one of them, or leave out --{kind} to cover all keys.',
         { kind: args.namedKind },
       ),
       place,
     );
-  return { from, to, space: isWhole ? (args.namedKind ?? 'raw') : args.kindOf(null) };
+  return { from, to, space: isWhole ? 'raw' : args.kindOf(null) };
 }
 
 const ROLE = /^(voter|leader|follower|learner)=([1-9])$/i;

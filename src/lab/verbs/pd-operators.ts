@@ -95,23 +95,23 @@ function splitRegion(args: Args, region: RegionId): LineAction {
   if (policy === 'usekey' && keys.length === 0)
     throw new LineProblem(t('The policy usekey needs a key: --keys m'), token);
   if (policy !== 'usekey' && keys.length > 0)
-    args.refuseMisleading(
+    throw new LineProblem(
       t('The policy {policy} finds its own key. Leave out --keys, or use --policy usekey.', {
         policy,
       }),
       token,
     );
   if (args.namedKind !== null && keys.length === 0)
-    args.refuseMisleading(
+    throw new LineProblem(
       t('--{kind} applies to keys. Leave it out, or add one: --keys m', { kind: args.namedKind }),
       args.place(),
     );
   return pdAction({
     type: 'split-region',
     region,
-    policy: keys.length > 0 ? 'usekey' : policy,
+    policy,
     keys,
-    space: keys[0] === undefined ? (args.namedKind ?? 'raw') : args.kindOf(keys[0]),
+    space: keys[0] === undefined ? 'raw' : args.kindOf(keys[0]),
   });
 }
 

@@ -299,7 +299,7 @@ function split(args: Args): LineAction {
     return pdAction({ type: 'split-region', region, policy: 'usekey', keys: [token.bytes], space });
   }
   if (args.namedKind !== null)
-    args.refuseMisleading(
+    throw new LineProblem(
       t(
         '--{kind} applies to a key, and `{word}` names a Region. Leave out --{kind}, or put the key in quotes.',
         { kind: args.namedKind, word: token.text },

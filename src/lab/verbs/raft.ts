@@ -212,7 +212,7 @@ function split(args: Args): LineAction {
     keys.push(boundOf(args.kindOf(key), key));
   }
   if (named === 'txn' && keys.length === 0)
-    args.refuseMisleading(t('--space applies to keys. Leave it out, or name a key.'), space);
+    throw new LineProblem(t('--space applies to keys. Leave it out, or name a key.'), space);
   const policy = keys.length === 0 ? 'approximate' : 'usekey';
   return adminAction(args, region, { type: 'split', policy, keys });
 }

@@ -48,8 +48,6 @@ export function snapshotPath(args: Args): {
   readonly read: ReadPath | StalePath | null;
   readonly age: Token | null;
 } {
-  // Engine version 1 had none of these options, and parsed them as keys.
-  if (args.isFirstEdition) return { read: null, age: null };
   const path = args.option('path', { type: 'words', words: [...PATHS, 'stale'] });
   const exact = args.option('stale', { type: 'duration' });
   const bound = args.option('max-stale', { type: 'duration' });
