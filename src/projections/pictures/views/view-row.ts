@@ -55,7 +55,7 @@ export interface ViewRow extends NameOptions {
   /** The view's text in the command palette and on its tab. A tab's icon comes from ui/components/icon.tsx. */
   readonly entry?: () => ViewMenuEntry;
   /** Alt+`digit` opens the tab. Published shortcuts cannot change, so the digits do not follow the tab order. */
-  readonly tab?: { readonly icon: string; readonly digit: number; readonly formerName?: string };
+  readonly tab?: { readonly icon: string; readonly digit: number };
   /** Set if the view is available only while an external program uses the cluster. */
   readonly needsProgram?: true;
   /** Set if the view also draws what happened after the moment on the screen, so that a link must hold that too. */

@@ -67,8 +67,7 @@ export const VIEWS = {
       label: t('One Region'),
       title: t('Cluster: one Region’s column, opened wide'),
     }),
-    // Untranslated: the old name was only ever used in English.
-    tab: { icon: 'stage', digit: 1, formerName: 'Ring' },
+    tab: { icon: 'stage', digit: 1 },
     aliases: {
       auto: {
         namedIn: 'demos',
@@ -106,8 +105,7 @@ export const VIEWS = {
       label: t('All Regions'),
       title: t('Cluster: all Regions side by side'),
     }),
-    // Untranslated: the old name was only ever used in English.
-    tab: { icon: 'panels', digit: 2, formerName: 'Weave' },
+    tab: { icon: 'panels', digit: 2 },
     aliases: {
       cluster: {
         namedIn: 'lessons',
@@ -208,8 +206,7 @@ export const VIEWS = {
     address: 'keys',
     about: () => t('all keys in order'),
     entry: () => ({ label: t('Keys'), title: t('Keys: all of them in order, with their Regions') }),
-    // Untranslated: the old name was only ever used in English.
-    tab: { icon: 'map', digit: 4, formerName: 'Map' },
+    tab: { icon: 'map', digit: 4 },
     handles: ['seek', 'next'],
     marks: {
       range: () => t('each Region’s range'),
@@ -264,8 +261,7 @@ export const VIEWS = {
       label: t('Messages'),
       title: t('Messages: who sent what, and what came first'),
     }),
-    // Untranslated: the old name was only ever used in English.
-    tab: { icon: 'zigzag', digit: 5, formerName: 'Space-time' },
+    tab: { icon: 'zigzag', digit: 5 },
   },
   calls: {
     namedIn: 'demos',

@@ -42,7 +42,7 @@ export interface Action {
   readonly tool?: Tool;
   /** The keyboard shortcut as displayed, such as “Shift H”. */
   readonly shortcut?: string | undefined;
-  /** Extra search terms for the palette, such as a view's former name. */
+  /** Extra search terms for the palette, such as a synonym of the label. */
   readonly keywords?: readonly string[];
   /** The commands that the action issues. The palette shows them as console lines. */
   readonly commands?: readonly Command[];

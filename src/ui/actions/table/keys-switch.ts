@@ -21,8 +21,7 @@ export function keysSwitch(open: ViewName): Action[] {
     {
       ...choice('versions', t('Rows on disk'), t('Show the rows on disk, one for each version')),
       shortcut: 'Alt 3',
-      // Untranslated: the old name was only ever used in English.
-      keywords: [t('Versions'), 'Chronicle'],
+      keywords: [t('Versions')],
     },
     choice('client-map', t('A client’s cache'), t('Show a client’s cache of Regions')),
   ];

@@ -71,7 +71,6 @@ const registeredViews = (shown: ViewName, hasCalls: boolean): Action[] =>
       place: isNonClusterView(view) ? 'views' : 'own',
       section: 'views',
       shortcut: `Alt ${tab.digit}`,
-      ...('formerName' in tab && { keywords: [tab.formerName] }),
       isOn: view === tabOf(shown),
       // Clear the selection when opening the step table, so that it does not cover the headline that explains each step.
       run: () => setViewer({ view: openedByTab(view), ...(view === 'steps' && DESELECTED) }),
