@@ -41,7 +41,7 @@ test('a film waits for conditions, and reports clear errors for ones that it can
   await demo.run('put joe 55');
   await expect(demo.sentence).toContainText('c1 sends joe to the leader.');
 
-  await demo.view('chronicle');
+  await demo.view('versions');
   await expect(demo.loom.locator('.keys[data-view=versions]')).toBeVisible();
   await demo.view('keys', 'bob');
   await expect(onLeader.locator('[data-space=txn][data-key=bob] b')).toHaveText('bob 130');

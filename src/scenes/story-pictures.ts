@@ -23,9 +23,7 @@ const PICTURE_OF: Readonly<Partial<Record<DemoView, Picture>>> = {
   auto: 'regions',
   ring: 'regions',
   weave: 'cluster',
-  transactions: 'cluster',
   keys: 'bank',
-  chronicle: 'versions',
   calls: 'program',
 };
 

@@ -60,6 +60,6 @@ export interface ViewRow extends NameOptions {
   readonly needsProgram?: true;
   /** Set if the view also draws what happened after the moment on the screen, so that a link must hold that too. */
   readonly readsWholeRun?: true;
-  /** Other names for the view. When one view replaces another, the old name is kept here. */
+  /** Other names for the view. A name that lessons can use is stored data, and stays here if its view is replaced. */
   readonly aliases?: Readonly<Record<string, ViewAlias>>;
 }

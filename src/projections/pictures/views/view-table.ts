@@ -152,7 +152,6 @@ export const VIEWS = {
           rate: () => t('the replicas that serve requests'),
         },
       },
-      transactions: { namedIn: 'demos', about: () => t('the same as `cluster`') },
       bank: {
         namedIn: 'lessons',
         about: () => t('the cluster’s accounts'),
@@ -219,9 +218,6 @@ export const VIEWS = {
     address: 'versions',
     manual: 'views.md#versions',
     about: () => t('each key’s versions as rows on disk'),
-    aliases: {
-      chronicle: { namedIn: 'demos', about: () => t('the same as `versions`'), isLarge: false },
-    },
     marks: {
       found: () => t('the version that answers the read'),
       removed: () => t('the versions that garbage collection has removed'),
