@@ -121,13 +121,11 @@ export class Demo {
     // Wait for the bank example, which is set up after the first render and is ready once the last client's read ends.
     if (params.has('bank') && !exact)
       await this.see("ops().some(o => o.client == 'c2' && o.ended) && quiet()");
-    if (await this.loom.evaluate(() => 'loomRemote' in window)) {
-      await this.#stage.remote('enterStage', captions === true);
-      if (params.has('scene') || (await this.#stage.remote('scene'))) await this.#openScene();
-      // A screen without a cluster, such as the gradebook, has no view to choose.
-      else if (params.get('present') !== '0' && (await this.#stage.showsCluster()))
-        await this.view('auto');
-    }
+    await this.#stage.remote('enterStage', captions === true);
+    if (params.has('scene') || (await this.#stage.remote('scene'))) await this.#openScene();
+    // A screen without a cluster, such as the gradebook, has no view to choose.
+    else if (params.get('present') !== '0' && (await this.#stage.showsCluster()))
+      await this.view('auto');
     if (exact) await this.#stage.remote('begin');
     if (exact || params.has('edition') || params.has('api'))
       throwIf(await this.#stage.remote('refusal'));

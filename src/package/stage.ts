@@ -45,9 +45,8 @@ const stageHtml = ({ exact, band, fills }: StageOptions): string => `<!doctype h
 </svg>
 <script>Object.defineProperty(window, 'lab', { get: () => frames[0].lab })</script>`;
 
-/** Selects interactive elements to hide from viewers, such as notices, undo prompts and the status line of older releases. */
-const HIDDEN_CONTROLS =
-  '.notice-bar, .story-links, .status-row, .status-line > *, .learn-parts, .present-buttons';
+/** Selects interactive elements to hide from viewers, such as notices and undo prompts. */
+const HIDDEN_CONTROLS = '.notice-bar, .story-links, .learn-parts, .present-buttons';
 
 /** Selects the footer, which an exact demo hides because the script controls time. */
 const TIME_STATUS = '.present-foot';
@@ -82,8 +81,8 @@ export const SENTENCE = `${NARRATION}, #unshown-sentence`;
 /** Selects any screen once it is drawn. A `.page` only reports on startup, and a `.present` is empty at first. */
 const DRAWN_SCREEN = '.present-words, .bench, .learn, .schedule-main, main:not(.page, .present)';
 
-/** The page's remote-control API. It is optional and partial, because older releases of Loom lack some or all of it. */
-type WithRemote = Window & { loomRemote?: () => Promise<Partial<Remote>> };
+/** The page has its remote-control API by the time that it draws a screen. */
+type WithRemote = Window & { loomRemote: () => Promise<Remote> };
 
 export class DemoStage {
   readonly page: Page;
@@ -131,9 +130,8 @@ export class DemoStage {
   ): Promise<Awaited<ReturnType<Remote[Name]>>> {
     return this.loom.evaluate(
       async (call) => {
-        const method = (await (window as WithRemote).loomRemote?.())?.[call.name];
-        if (method === undefined) throw new Error('This Loom is too old for this demo. Update it.');
-        return Reflect.apply(method, undefined, call.args);
+        const remote = await (window as unknown as WithRemote).loomRemote();
+        return Reflect.apply(remote[call.name], undefined, call.args);
       },
       { name, args },
     );
