@@ -13,11 +13,7 @@ const unstored = new Map<string, readonly string[]>();
 
 /** Returns a cluster's lines, newest last. */
 export function lineHistoryOf(cluster: string): readonly string[] {
-  const lines: unknown =
-    unstored.get(cluster) ??
-    readLocal('localStorage', `${KIND}.${cluster}`)?.['lines'] ??
-    // Earlier releases stored all clusters under one key with no suffix.
-    readLocal('localStorage', KIND)?.[cluster];
+  const lines = unstored.get(cluster) ?? readLocal('localStorage', `${KIND}.${cluster}`)?.['lines'];
   return Array.isArray(lines) ? lines.filter((line) => typeof line === 'string') : [];
 }
 

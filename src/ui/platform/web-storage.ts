@@ -5,6 +5,7 @@
 import { t } from '../../language/translate.ts';
 import { isEmbedScreen } from '../navigation/opening-query.ts';
 import { showNotice } from './notices.ts';
+import { EARLIER_KEYS, MIGRATIONS } from './storage-migrations.ts';
 import { isRecord } from '../../base/plain.ts';
 import { wallClock } from '../clock/wall-clock.ts';
 
@@ -22,8 +23,23 @@ function storage(area: StorageArea): Storage {
   return globalThis[area];
 }
 
-/** Returns null if nothing is stored, or the browser blocks storage. */
+/** Returns the text in today's shape. It is null if nothing is stored, or the browser blocks storage. */
 export function readText(area: StorageArea, key: string): string | null {
+  const text = storedText(area, key);
+  const [kind = ''] = key.split('.');
+  const migrations = area === 'localStorage' && MIGRATIONS.get(kind);
+  if (!migrations) return text;
+  const around = { name: key.slice(kind.length + 1), stored: storedValue };
+  const item = migrations.reduce((each, migrate) => migrate(each, around), recordIn(text));
+  return item === null ? text : JSON.stringify(item);
+}
+
+function storedValue(key: string): unknown {
+  const text = storedText('localStorage', key);
+  return parseJson(text ?? '') ?? text;
+}
+
+function storedText(area: StorageArea, key: string): string | null {
   try {
     const text = storage(area).getItem(PREFIX + key);
     if (area === 'localStorage' && text !== null) known.set(PREFIX + key, text);
@@ -52,14 +68,16 @@ export function parseJson(text: string): unknown {
   }
 }
 
-/** Returns null if nothing readable is stored. The caller must validate the fields. */
-export function readLocal(
-  area: StorageArea,
-  key: string,
-): Readonly<Record<string, unknown>> | null {
-  const data = parseJson(readText(area, key) ?? '');
+type StoredRecord = Readonly<Record<string, unknown>>;
+
+function recordIn(text: string | null): StoredRecord | null {
+  const data = parseJson(text ?? '');
   return isRecord(data) ? data : null;
 }
+
+/** Returns null if nothing readable is stored. The caller must validate the fields. */
+export const readLocal = (area: StorageArea, key: string): StoredRecord | null =>
+  recordIn(readText(area, key));
 
 export const writeLocal = (area: StorageArea, key: string, data: object): boolean =>
   writeText(area, key, JSON.stringify(data));
@@ -91,8 +109,9 @@ export function itemsOf(kind: string): LocalItem[] {
     .filter((key) => key.startsWith(`${PREFIX}${kind}.`))
     .toSorted()
     .toReversed()
-    .flatMap((fullKey) => {
-      const key = fullKey.slice(PREFIX.length);
+    .map((fullKey) => fullKey.slice(PREFIX.length))
+    .concat(EARLIER_KEYS.get(kind) ?? [])
+    .flatMap((key) => {
       const text = readText('localStorage', key);
       return text === null ? [] : [{ key, text }];
     });

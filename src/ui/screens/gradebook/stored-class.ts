@@ -25,29 +25,11 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const NAME = '';
 
-/** Releases up to 1.1.0 stored the roster's layout beside its text, and the headings and decisions as lists of pairs. */
-function fromEarlierRelease(data: Fields): Fields {
-  const { roster, nameColumns, hasHeader, gradeHeadings, decisions, ...rest } = data;
-  const asFields = (prefix: string, pairs: unknown): Fields =>
-    Object.fromEntries(
-      (Array.isArray(pairs) ? pairs : [])
-        .filter(Array.isArray)
-        .map(([key, value]) => [`${prefix}${String(key)}`, String(value)]),
-    );
-  return {
-    ...rest,
-    ...(isRecord(roster) && { roster }),
-    ...(typeof roster === 'string' && { roster: { text: roster, nameColumns, hasHeader } }),
-    ...asFields('heading:', gradeHeadings),
-    ...asFields('decision:', decisions),
-  };
-}
-
 export const storedClass = storedRecords<Fields>('gradebook', {
   read(text) {
     const data = parseJson(text);
     return isRecord(data)
-      ? { ok: true, value: fromEarlierRelease(data) }
+      ? { ok: true, value: data }
       : { ok: false, name: t('Gradebook'), reason: t('It is not a JSON object.') };
   },
 });

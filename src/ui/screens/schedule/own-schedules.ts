@@ -12,27 +12,16 @@ import {
 } from '../../../schedules/schedule-link.ts';
 import { offerUndo, showNotice } from '../../platform/notices.ts';
 import { storedCollection, type StoredEntry } from '../../platform/stored-collection.ts';
-import { readText, storageFullWords, type LocalItem } from '../../platform/web-storage.ts';
+import { storageFullWords } from '../../platform/web-storage.ts';
 import type { OpenSchedule } from './use-open-schedule.ts';
 
 export type OwnSchedule = StoredEntry<WrittenPlan>;
 
-/** Release 1.1.0 kept only the last schedule, under this key. */
-function lastOfEarlierRelease(): LocalItem[] {
-  const key = 'last-schedule';
-  const text = readText('localStorage', key);
-  return text === null ? [] : [{ key, text }];
-}
-
 /** The most recently edited schedule comes first. */
-export const ownSchedules = storedCollection<WrittenPlan>(
-  'schedule',
-  (fragment) => {
-    const read = readScheduleLink(fragment);
-    return read.ok ? { ok: true, value: read } : { ...read, name: t('Your schedule') };
-  },
-  { earlier: { items: lastOfEarlierRelease } },
-);
+export const ownSchedules = storedCollection<WrittenPlan>('schedule', (fragment) => {
+  const read = readScheduleLink(fragment);
+  return read.ok ? { ok: true, value: read } : { ...read, name: t('Your schedule') };
+});
 
 const ownWithText = (text: string): OwnSchedule | undefined =>
   ownSchedules.use.getState().entries.find(({ value }) => value.text === text);

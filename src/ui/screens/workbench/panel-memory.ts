@@ -16,7 +16,6 @@ import { select, useViewer } from '../../state/selection/viewer-store.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { useView } from '../../state/view/use-view.ts';
 import { isRecord } from '../../../base/plain.ts';
-import { withoutDrawerParts } from './earlier-panels.ts';
 
 /** The side panels that are saved. The others are temporary, and stay open when the view changes. */
 const SAVED_PANELS: readonly SideJob[] = ['now', 'events', 'legend'];
@@ -25,7 +24,7 @@ type SavedPanels = Pick<Panels, 'side' | 'isDrawerOpen' | 'drawerHeight'>;
 
 function storedFor(view: string): Readonly<Record<string, unknown>> {
   const stored = readLocal('localStorage', 'panels')?.[view];
-  return isRecord(stored) ? withoutDrawerParts(stored) : {};
+  return isRecord(stored) ? stored : {};
 }
 
 export function savedPanels(view: string): SavedPanels {
@@ -68,9 +67,10 @@ export function usePanelMemory(): void {
       const isRequested = last === null ? side !== 'now' : !SAVED_PANELS.includes(side);
       const keepsSide = isRequested || tracedIn(routeNow()) !== undefined;
       usePanels.setState({ ...savedPanels(view), ...(keepsSide && { side }) });
-      // Earlier releases saved a separate `pd` panel, which is now shown by selecting PD.
-      if (!keepsSide && storedFor(view)['side'] === 'pd') {
-        select({ type: 'node', node: 'pd1' });
+      // A layout may select a node. That happens only once, because saving leaves the selection out.
+      const { selects } = storedFor(view);
+      if (!keepsSide && typeof selects === 'string') {
+        select({ type: 'node', node: selects });
         savePanels(view, usePanels.getState());
       }
     }

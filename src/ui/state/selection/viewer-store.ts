@@ -9,7 +9,7 @@ import {
   type DemoView,
   type ViewName,
 } from '../../../projections/pictures/views/names.ts';
-import { readText, readLocal, writeLocal } from '../../platform/web-storage.ts';
+import { readLocal, writeLocal } from '../../platform/web-storage.ts';
 import { showNotice, type PageNotice } from '../../platform/notices.ts';
 import { blankWhenDetached } from './detached.ts';
 
@@ -137,8 +137,7 @@ export interface ViewerState {
 }
 
 function initialTheme(): ViewerState['theme'] {
-  // The first release stored the theme as a plain string under `theme`.
-  const stored = readLocal('localStorage', 'look')?.['theme'] ?? readText('localStorage', 'theme');
+  const stored = readLocal('localStorage', 'look')?.['theme'];
   if (stored === 'light' || stored === 'dark') return stored;
   // Tests in Node have no media queries.
   const isDark = 'matchMedia' in globalThis && matchMedia('(prefers-color-scheme: dark)').matches;
