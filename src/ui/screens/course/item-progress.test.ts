@@ -4,6 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { ITEMS, placeOf, type ItemFamily } from '../../../lessons/road.ts';
 import type { CourseProgress } from '../../state/library/progress.ts';
+import { migrateAnsweredLessons } from './earlier-progress.ts';
 import { STOPS, titleOf } from './items.ts';
 import { noteOf, nextInCourse, type Achievements } from './item-progress.ts';
 
@@ -14,7 +15,7 @@ const earned = (
   progress: Partial<CourseProgress>,
   rules: Achievements['rules'] = {},
 ): Achievements => ({
-  progress: { lessons: {}, challenges: {}, last: null, ...progress },
+  progress: migrateAnsweredLessons({ lessons: {}, challenges: {}, last: null, ...progress }),
   rules,
 });
 

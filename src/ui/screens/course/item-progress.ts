@@ -1,7 +1,6 @@
 // Computes the user's progress on each course item, and which item to continue with.
 
 import { t } from '../../../language/translate.ts';
-import { answerKeysOf } from '../../../lessons/answer-keys.ts';
 import {
   chapterSceneId,
   experimentProgressId,
@@ -52,14 +51,9 @@ export function itemProgressOf(place: ItemPlace, { progress, rules }: Achievemen
     const actions = progress.challenges[id];
     return actions === undefined ? OPEN : { kind: 'solved', actions };
   }
-  const missed = progress.missed?.[id] ?? null;
   // A challenge that ends in a question counts as solved once the question is answered correctly.
-  if (missed === 0)
-    return kind === 'challenge' ? { kind: 'solved', actions: null } : { kind: 'correct' };
-  const { answered = [], done = false } = progress.lessons[id] ?? {};
-  // Earlier releases marked a lesson as done once all the questions it had then were answered, right or wrong.
-  const wasDone = answerKeysOf(id).some((key) => key.every((each) => answered.includes(each.id)));
-  return done || wasDone ? { kind: 'seen', missed } : OPEN;
+  if (kind === 'challenge' && progress.missed?.[id] === 0) return { kind: 'solved', actions: null };
+  return progressOn(id, progress);
 }
 
 export const stopsWith = (earned: Achievements, ...kinds: ItemProgress['kind'][]): ItemPlace[] =>

@@ -3,10 +3,11 @@
 import { useLatestBookmark } from '../../state/library/bookmarks.ts';
 import { useRuleWork } from '../../state/library/rule-work.ts';
 import { useProgress } from '../../state/library/progress.ts';
+import { migrateAnsweredLessons } from './earlier-progress.ts';
 import type { Achievements } from './item-progress.ts';
 
 export const useAchievements = (): Achievements => ({
-  progress: useProgress(),
+  progress: migrateAnsweredLessons(useProgress()),
   rules: useRuleWork(),
   left: useLatestBookmark(),
 });
