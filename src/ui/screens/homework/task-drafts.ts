@@ -1,15 +1,15 @@
 // Looks after what a student has in a task besides the worksheet: a rule's draft, a lesson's bookmark, and the hints that
 // they opened. All of it is stored under the student's own name for the task.
 
-import { digestOf } from '../../../base/hash.ts';
 import { keyOf, type Assignment, type RuleTask, type Task } from '../../../grading/assignment.ts';
 import { ruleSubmission } from '../../../grading/custom-rule.ts';
 import { isSolved, type ScoreSheet } from '../../../grading/score-sheet.ts';
 import { moveBookmark } from '../../state/library/bookmarks.ts';
 import { exerciseNameOf } from '../../state/library/custom-exercises.ts';
-import { ownedName, withoutOwner } from '../../state/lesson/owners.ts';
+import { ownedName } from '../../state/lesson/owners.ts';
 import { hintsOf, noteHints, useProgress } from '../../state/library/progress.ts';
 import { moveWork, storedRules, type RuleWork } from '../../state/library/rule-work.ts';
+import { migrateBookmark, migrateUnownedDraft } from './earlier-work.ts';
 
 export const bookmarkNameOf = (owner: string, task: Task): string => ownedName(owner, task.id);
 
@@ -37,40 +37,14 @@ export function restoreDrafts(
   for (const task of assignment.tasks) {
     const saved = sheet.work.tasks[keyOf(task)];
     if (saved?.kind === 'challenge') noteHints(ownedName(owner, task.id), saved.hints ?? 0);
-    if (task.kind === 'lesson') {
-      // Releases up to 1.1.0 named a bookmark after the exact spelling of the student's name.
-      const earlierName = `task-${digestOf([assignment.id, sheet.work.by, keyOf(task)])}`;
-      moveBookmark(earlierName, bookmarkNameOf(owner, task));
-    }
+    if (task.kind === 'lesson')
+      migrateBookmark(assignment, task, sheet, bookmarkNameOf(owner, task));
     if (task.kind !== 'rule') continue;
     const name = ownedName(owner, exerciseNameOf(task));
     if (storedRules.get(name) !== undefined) continue;
-    const draft = unownedDraft(task, sheet, isReturning) ?? submittedRule(task, sheet);
-    // An empty record settles that the unowned draft is not this student's, even when they return.
-    if (draft !== null || storedRules.baseOf(exerciseNameOf(task)) !== undefined)
-      storedRules.setBase(name, draft ?? {});
+    const draft = migrateUnownedDraft(task, sheet, isReturning, submittedRule(task, sheet));
+    if (draft !== null) storedRules.setBase(name, draft);
   }
-}
-
-/**
- * Releases up to 1.1.0 kept one draft of each rule for the whole browser. It stays in the course, and a student gets a copy
- * only if it is theirs. A tested rule is on its author's worksheet. An untested one goes to whoever was here last.
- */
-function unownedDraft(
-  task: RuleTask,
-  { work }: ScoreSheet,
-  isReturning: boolean,
-): Partial<RuleWork> | null {
-  const exercise = exerciseNameOf(task);
-  const draft = storedRules.baseOf(exercise);
-  if (draft === undefined) return null;
-  const saved = work.tasks[keyOf(task)];
-  const tested = draft.solved ?? draft.tested?.text;
-  if (saved?.kind === 'rule') return saved.text === tested ? draft : null;
-  const isTaken = [...storedRules.use.getState().keys()]
-    .filter((name) => name !== exercise && withoutOwner(name) === exercise)
-    .some((name) => storedRules.baseOf(name)?.text === draft.text);
-  return tested === undefined && isReturning && !isTaken ? draft : null;
 }
 
 /** The rule on the student's worksheet, which is only a draft if the teacher may have changed the exercise since. */
