@@ -60,8 +60,6 @@ import {
 export interface ConditionContext {
   readonly world: World;
   readonly journal: JournalTail;
-  /** The engine version that a script asked for. Defaults to the newest. */
-  readonly edition?: number;
   now(): Micros;
 }
 
@@ -237,12 +235,6 @@ function eventType(journal: JournalTail, value: CallArgument | undefined): strin
 
 const peerStore = (replica: Replica) => replica.store;
 
-/**
- * Up to this edition, `region().stores` included removed replicas on dead stores. A stored lesson that names such an
- * edition may wait for that, and so may the challenge of a hand-in from it.
- */
-const LAST_EDITION_WITH_GHOSTS = 2;
-
 /** Detects a removed replica that lingers in the state because its store is gone for good and never saw the removal. */
 function isGhost(world: World, { store, region }: Replica): boolean {
   const id = parseNodeId(store)?.number ?? 0;
@@ -252,7 +244,7 @@ function isGhost(world: World, { store, region }: Replica): boolean {
   return isGone && !world.regions[region]?.region.peers.some(({ storeId }) => storeId === id);
 }
 
-function regionView({ world, edition = Infinity }: ConditionContext, id: number): Value {
+function regionView({ world }: ConditionContext, id: number): Value {
   const state = world.regions[id];
   if (state === undefined) return null;
   const leader = leaderOf(world, id);
@@ -265,9 +257,7 @@ function regionView({ world, edition = Infinity }: ConditionContext, id: number)
     applied: state.applied,
     lastIndex: Math.max(0, ...replicas.map((replica) => replica.log.lastIndex)),
     candidates: candidatesOf(world, id).map(peerStore),
-    stores: replicas
-      .filter((replica) => edition <= LAST_EDITION_WITH_GHOSTS || !isGhost(world, replica))
-      .map(peerStore),
+    stores: replicas.filter((replica) => !isGhost(world, replica)).map(peerStore),
     voters: state.region.peers
       .filter(({ role }) => role !== 'Learner')
       .map(({ storeId }) => `s${storeId}`),

@@ -153,12 +153,12 @@ export class LabCore {
 
   get #vocabulary(): Vocabulary {
     if (this.#cachedVocabulary !== null) return this.#cachedVocabulary;
-    const { world, journal, edition } = this;
+    const { world, journal } = this;
     const now = (): Micros => {
       this.waits.wasClockRead = true;
       return this.conductor.now;
     };
-    const builtIn = this.#parts().vocabularyOf({ world, journal, edition, now });
+    const builtIn = this.#parts().vocabularyOf({ world, journal, now });
     this.#cachedVocabulary = {
       names: Object.assign(this.#variables, builtIn.names),
       functions: Object.assign(builtIn.functions, this.#options.functions),

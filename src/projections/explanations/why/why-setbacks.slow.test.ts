@@ -164,5 +164,5 @@ test('a destroyed store counts among a Region’s stores until its replica is re
     (await labAfter(lines, 4, edition)).value("region('r1').stores");
   expect(await stores('destroy s3')).toEqual(['s1', 's2', 's3']);
   expect(await stores(replace)).toEqual(['s1', 's2', 's4']);
-  expect(await stores(replace, 2)).toEqual(['s1', 's2', 's3', 's4']);
+  expect(await stores(replace, 2)).toEqual(['s1', 's2', 's4']);
 });
