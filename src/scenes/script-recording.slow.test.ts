@@ -17,21 +17,19 @@ async function recorded(script: string) {
 }
 
 const REPLICA_READ = 'seed 5\nwait 3s\nbegin\nget ann --path replica --store s2\nwait 1s';
-const IGNORED_FLAGS =
-  'seed 5\nwait 3s\nput ann 1\nput bob 2\nwait 1s\nsplit-at-leader r1 --space txn\nhistory --x\nwait 2s\nscan a --reverse\nwait 1s';
+/** The first release ran this with `--space txn` after the split, which it ignored, and without the quotes. */
+const UPGRADED_FLAGS =
+  "seed 5\nwait 3s\nput ann 1\nput bob 2\nwait 1s\nsplit-at-leader r1\nwait 2s\nscan a '--reverse'\nwait 1s";
 
 test.each([
-  [1, '5f9a395acd39ffbc', REPLICA_READ, 0],
-  [2, '49126ea9e9cb5cab', REPLICA_READ, 0],
-  [1, 'd01843d994c60a2b', IGNORED_FLAGS, 3],
-])(
-  'a script of edition %i gives its release’s hash, %s',
-  async (edition, hash, script, warnings) => {
-    const { recording, notes } = await recorded(`edition ${edition}\n${script}`);
-    expect(JSON.parse(recording)).toMatchObject({ edition, hash });
-    expect(notes).toHaveLength(warnings);
-  },
-);
+  [1, '5f9a395acd39ffbc', REPLICA_READ],
+  [2, '49126ea9e9cb5cab', REPLICA_READ],
+  [1, 'd01843d994c60a2b', UPGRADED_FLAGS],
+])('a script of edition %i gives its release’s hash, %s', async (edition, hash, script) => {
+  const { recording, notes } = await recorded(`edition ${edition}\n${script}`);
+  expect(JSON.parse(recording)).toMatchObject({ edition, hash });
+  expect(notes).toEqual([]);
+});
 
 test('edition 2 deletes a merge source that the survivor holds in full, and the newest keeps it', async () => {
   const HASH = 'c42ab45dbb7b11bd';
