@@ -34,7 +34,7 @@ test('a translated page reads its English page once, however many links it has',
 
 test('HTML, unknown images and script links stay text, and markers are hidden', () => {
   const shown = html(
-    '<!-- end -->\n\n<b>Bo</b> ![a](a.png) [b](javascript:void(0))\n\n| "x" |\n| - |\n| y |',
+    '<!-- end -->\n\nStep. <!-- retires a --> <!-- retires b -->\n\n<b>Bo</b> ![a](a.png) [b](javascript:void(0))\n\n| "x" |\n| - |\n| y |',
   );
   expect(shown).toContain('&lt;b&gt;Bo&lt;/b&gt;');
   expect(shown).toContain('data-column="&quot;x&quot;"');

@@ -37,7 +37,7 @@ export function linkTargetOf(href: string, from: string): string | null {
 }
 
 const markdown = new MarkdownIt({ html: false });
-const HTML_COMMENTS = /^<!--.*-->$/gm;
+const HTML_COMMENTS = / ?<!--.*-->$/gm;
 
 const plainText = (token: Token | undefined): string =>
   (token?.children ?? [])
