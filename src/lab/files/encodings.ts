@@ -53,7 +53,10 @@ export function previewsOf(bytes: Uint8Array): EncodingPreview[] {
   });
 }
 
-/** Returns a few non-ASCII names or words. It skips those that add no new letter, because similar encodings share some letters, such as `ó`. */
+/**
+ * Returns a few non-ASCII names or words. It skips those that add no new letter, because similar encodings share some
+ * letters, such as `ó`.
+ */
 export function sampleOf(text: string): string {
   const samples: string[] = [];
   for (const [sample] of text.matchAll(SAMPLE)) {
