@@ -64,7 +64,10 @@ export function brokenPromises(
     ...gone(promised.stored).map((name) => `Restore “${name}”, because stored files use it.`),
     ...gone(promised.program)
       .filter((name) => !retired.includes(name))
-      .map((name) => `Restore “${name}”, or retire it with an upgrade step in the release notes.`),
+      .map(
+        (name) =>
+          `Restore “${name}”, or retire it with an upgrade step in the release notes that ends in <!-- retires ${name} -->`,
+      ),
   ];
 }
 

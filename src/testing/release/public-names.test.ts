@@ -20,22 +20,30 @@ test('every promised name still exists, and no released edition has gained or lo
 });
 
 test('a stored name is permanent, a release note can retire a documented one, and the rest are free', () => {
-  const promised = promisedAmong(found, usersManual());
+  const names = [
+    'console hush',
+    'export tikv-loom runAll',
+    'member Desk.open',
+    'member Desk.tidy',
+    'url still',
+  ];
+  const promised = promisedAmong(names, [
+    'Call `runAll()`, `desk.open()` or `demo.still()`, and tidy up.',
+  ]);
   const afterRenaming = (word: string, notes = '') => {
-    const renamed = found.map((name) => name.replace(word, 'other'));
-    expect(renamed).not.toEqual(found);
+    const renamed = names.map((name) => name.replace(word, 'Other'));
     return brokenPromises(promised, renamed, retiredNames(notes));
   };
-  const retiring = (name: string) => `- Write \`other\` instead. <!-- retires ${name} -->`;
+  const retiring = (name: string) => `- Write \`Other\` instead. <!-- retires ${name} -->`;
 
-  for (const word of ['forgetDeleted', 'ClusterHistoryCalls'])
-    expect(afterRenaming(word)).toEqual([]);
-  expect([...promised.stored, ...promised.program]).not.toContain('url still');
-  expect(afterRenaming('runCrashes')).toEqual([expect.stringContaining('or retire it')]);
-  expect(afterRenaming('runCrashes', retiring('export tikv-loom runCrashes'))).toEqual([]);
-  expect(afterRenaming('safeTs', retiring('condition safeTs'))).toContainEqual(
-    expect.stringContaining('“condition safeTs”, because stored files use it'),
-  );
+  for (const word of ['tidy', 'Desk', 'still']) expect(afterRenaming(word)).toEqual([]);
+  for (const word of ['runAll', 'open'])
+    expect(afterRenaming(word)).toEqual([expect.stringContaining('or retire it')]);
+  expect(afterRenaming('runAll', retiring('export tikv-loom runAll'))).toEqual([]);
+  expect(afterRenaming('hush', retiring('console hush'))).toEqual([
+    'Restore “console hush”, because stored files use it.',
+  ]);
+  expect(promisedAmong(found, usersManual()).program).toContain('export tikv-loom startInMemory');
 });
 
 test('the public names include every flag in the help text and every route parameter', () => {
