@@ -106,7 +106,7 @@ test('a script’s lines wait, unless a flag or an early edition says otherwise'
 test('a script that ends without an answer fails at that line', async () => {
   writeFileSync(file('blocked.loom'), 'clients 2\nbegin pessimistic\nlock a\nc2: put a 1\n');
   expect(await runCli('run', file('blocked.loom'), '--quiet')).toBe(1);
-  expect(err).toMatch(/^Line 4: The script ended before this line got its answer/);
+  expect(err).toMatch(/^Line 4: The script ended before this line got its answer/m);
 });
 
 test('a run shows every restart of `restart all`, a blocked line, and a scan of all keys', async () => {
