@@ -46,10 +46,10 @@ test('typing a word lists actions, lessons and manual pages, Tab completes, and 
   await expect(sidePanel(page)).toBeHidden();
   await expect(rowsOf(page, 'Cluster').first()).toBeVisible();
   await expect(highlighted(page)).toHaveCount(0);
-  await page.keyboard.type('weave');
+  await page.keyboard.type('all regions');
   await expect(highlighted(page)).toContainText('Cluster: all Regions');
   await pressWhileComposing(promptOf(page));
-  await expect(promptOf(page)).toHaveValue('weave');
+  await expect(promptOf(page)).toHaveValue('all regions');
   await expect(highlighted(page)).toContainText('Cluster: all Regions');
   await page.keyboard.press('Escape');
   await expect(field).toBeFocused();

@@ -182,7 +182,7 @@ describe('a console line', () => {
 });
 
 test('a script’s header accepts capitals, units and any line ending', () => {
-  expect(readScript('# Five\rStores 5\rSET network.latency 40 ms\rStores')).toMatchObject({
+  expect(readScript('# Five\rStores 5\rSET network.latency 40 ms\rStore')).toMatchObject({
     script: { cluster: { stores: 5, settings: { 'network.latency': 40 } }, lines: [{ number: 4 }] },
   });
 });

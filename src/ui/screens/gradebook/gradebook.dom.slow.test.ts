@@ -192,7 +192,7 @@ test('a table that is added again in the right encoding replaces its earlier rea
   const shownAfter = async (choice: string | RegExp) => {
     await addFiles(page, form);
     await page.click(choice);
-    return page.texts('tbody tr').map((row) => row.split(' ')[0]);
+    return page.texts('tbody tr').map((row) => row.replace(/ .*/s, ''));
   };
   expect(await shownAfter('None of these')).toEqual(['form']);
   expect(await shownAfter(/^Western European £/)).toHaveLength(2);
