@@ -1,6 +1,7 @@
 // Turns a file's bytes into text for the page. If the file is not UTF-8, the user chooses its encoding.
 
 import { t } from '../../language/translate.ts';
+import { binaryKind } from '../../lab/files/binary-kind.ts';
 import { peekText, readFileText, type TextRead } from '../../lab/files/decode.ts';
 import { sizeProblem } from '../../lab/recording/limits.ts';
 import { refuse } from '../../lab/recording/recording-format.ts';
@@ -46,9 +47,17 @@ export async function readChosen(file: File): Promise<TextRead> {
   return read;
 }
 
-/** Returns enough of a file's text to tell its kind, without asking the user. It is empty if the file cannot be read. */
-export const peekAtFile = async (file: File): Promise<string> =>
-  sizeProblem(file.size) === null ? bytesOfFile(file).then(peekText, () => '') : '';
+/** Returns a file's text for telling its kind, without asking the user. It is empty for a binary or unreadable file. */
+export async function peekAtFile(file: File): Promise<string> {
+  if (sizeProblem(file.size) !== null) return '';
+  try {
+    // Check the start first, so that a class's large zip is not read and decoded for nothing.
+    const isBinary = binaryKind(await bytesOfFile(file.slice(0, 4096))) !== null;
+    return isBinary ? '' : peekText(await bytesOfFile(file));
+  } catch {
+    return '';
+  }
+}
 
 /** Lets the user choose a file. Returns null if they cancel. If the file is unreadable, calls `onError` and returns null. */
 export async function askForFile(
