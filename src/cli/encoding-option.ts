@@ -36,7 +36,7 @@ export function takeEncodingOption(args: readonly string[]): string[] {
   // The standard maps the encodings that it does not support to `replacement`.
   if (named === null || named === 'replacement')
     throw usageError(
-      `Loom knows no encoding named \`${label}\`. Leave out --encoding to see its names, and how your file reads in each.`,
+      `Loom supports no encoding named \`${label}\`. Run the command without --encoding to preview your file in the common ones.`,
     );
   return words.toSpliced(at, 2);
 }
