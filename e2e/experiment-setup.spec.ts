@@ -60,10 +60,8 @@ test('the setup can vary any setting and measure any expression, and is saved in
 test('the course links to a new experiment, whose form is fully visible', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('./?course&host=one&storage=memory');
-  await page
-    .getByRole('button', { name: /Go deeper/ })
-    .first()
-    .click();
+  await page.getByRole('button', { name: /^Go deeper/ }).click();
+  await page.getByRole('button', { name: /^Experiments/ }).click();
   await shoot(page, 'setup-entry');
   await page.getByRole('button', { name: 'Make your own experiment' }).click();
   const dialog = page.getByRole('dialog', { name: 'Change the setup' });

@@ -74,7 +74,7 @@ test('a lesson accepts a wrong answer, and plays the scenario in which it would 
   await page.getByRole('button', { name: 'It never gets joe' }).click();
   await page.getByRole('button', { name: 'Pick the next lesson' }).click();
   // The link skipped the first question, so the lesson is marked as “Seen” rather than completed.
-  await expect(page).toHaveURL(/course=log/);
+  await expect(page).toHaveURL(/course=lesson/);
   await expect(itemRow(page, 'Who can be elected?')).toHaveText(/ Seen$/);
 });
 
@@ -191,7 +191,6 @@ test('a lesson and a challenge work by keyboard alone with reduced motion', asyn
   await openLoom(page, fast);
   await tabTo(page, /^Course/);
   await page.keyboard.press('Enter');
-  await tabTo(page, /What survives a power cut/);
   await tabTo(page, /^Go deeper/);
   await page.keyboard.press('Enter');
   await tabTo(page, /^Who can be elected/);
@@ -214,8 +213,7 @@ test('a lesson and a challenge work by keyboard alone with reduced motion', asyn
 
   await tabTo(page, /^Course/);
   await page.keyboard.press('Enter');
-  await tabTo(page, /What if the network splits/);
-  await tabTo(page, /^Go deeper/);
+  await tabTo(page, /^Challenges/);
   await page.keyboard.press('Enter');
   await tabTo(page, /^Two leaders at once/);
   await page.keyboard.press('Enter');

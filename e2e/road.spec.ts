@@ -25,7 +25,8 @@ test('the course map fits its window with few controls, and its sections and sub
   await expect(button(page, /^Start: break a simple design/)).toBeVisible();
   const controls = page.locator('button, a[href], input, select, summary, [tabindex="0"]');
   await expect(page.locator('[data-bookend] button')).toHaveCount(14);
-  expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(33 + 14);
+  expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(27 + 14);
+  await expect(page.locator('.road-disc-name').filter({ visible: true })).toHaveCount(14);
   expect([await overflow(page), await smallTexts(page)]).toEqual([0, []]);
   await page.setViewportSize({ width: 900, height: 720 });
   const search = (await page.locator('.palette-field').boundingBox())!;
@@ -36,20 +37,19 @@ test('the course map fits its window with few controls, and its sections and sub
   await page.setViewportSize({ width: 1366, height: 660 });
   await expect.poll(() => overflow(page)).toBe(0);
 
-  const entries = await page.evaluate(() => history.length);
-  await button(page, 'Go deeper').first().click();
+  await button(page, /^Go deeper/).click();
   await expect(itemRow(page, 'Can a returning store cause trouble?')).toContainText('After stop 4');
-  await page.getByRole('region', { name: 'All or nothing' }).getByText('Go deeper').click();
+  expect([await axeFindings(page), await smallTexts(page)]).toEqual([[], []]);
+  await button(page, 'All or nothing').click();
   await expect(page).toHaveURL(/\?course=transactions&/);
-  await expect(page.locator('.road-sheet')).toHaveCount(1);
-  await expect(itemRow(page, 'Move money')).toBeInViewport();
-  expect(await page.evaluate(() => history.length)).toBe(entries);
-  expect(await axeFindings(page)).toEqual([]);
+  await expect(itemRow(page, 'Move money')).toBeVisible();
+  await page.goBack();
+  await expect(page).toHaveURL(/\?course=lesson&/);
 
   await openItem(page, 'lock', 'rule');
   await expect(page).toHaveTitle('Must a reader stop at this lock? · Loom');
   await button(page, 'Course').click();
-  await expect(page).toHaveURL(/\?course=transactions&/);
+  await expect(page).toHaveURL(/\?course=rule&/);
   await openAudiencePage(page, 'operators');
   await expect(page.locator('.road-item')).toHaveCount(9);
   await openAudiencePage(page, 'teachers');

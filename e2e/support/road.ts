@@ -1,7 +1,7 @@
 // Navigates the road (the course map) and its teacher and operator pages by clicking, as a user would.
 
 import type { Locator, Page } from 'playwright/test';
-import { placeOf, ROAD, type ItemFamily } from '../../src/lessons/road.ts';
+import { DEEPER_KINDS, placeOf, ROAD, type ItemFamily } from '../../src/lessons/road.ts';
 import { titleOf } from '../../src/ui/screens/course/items.ts';
 import { menuEntry } from './bench.ts';
 import { settled } from './settled.ts';
@@ -23,6 +23,10 @@ export async function openCourse(page: Page): Promise<void> {
     if (!(await course.isVisible())) await back.click();
     await course.click();
   }
+  // An optional activity leads back to its list, which is one more step from the road.
+  const kinds = page.locator(`.deeper-kinds${live}`);
+  await road.or(kinds).waitFor();
+  if (await kinds.isVisible()) await course.click();
   await road.waitFor();
 }
 
@@ -47,9 +51,11 @@ export async function openItem(
   if (place.chapter === null) await openAudiencePage(page, 'operators');
   else {
     await openCourse(page);
-    const chapter = page.getByRole('region', { name: place.chapter.title(), exact: true });
-    const closed = chapter.getByRole('button', { name: 'Go deeper', expanded: false });
-    if (!ROAD.includes(place) && (await closed.isVisible())) await closed.click();
+    if (!ROAD.includes(place)) {
+      await page.getByRole('button', { name: /^Go deeper/ }).click();
+      const kinds = page.getByRole('navigation', { name: 'Kinds of activity' }).getByRole('button');
+      await kinds.nth(DEEPER_KINDS.findIndex((kind) => kind === place.kind)).click();
+    }
   }
   await itemRow(page, titleOf(place)).click();
   await settled(page);

@@ -73,7 +73,8 @@ const teachersPage = (name: string): ScreenState => ({
 });
 
 const ROAD: readonly ScreenState[] = [
-  { name: 'a sheet', open: load('course=transactions'), shows: '.road-item' },
+  { name: 'deeper lessons', open: load('course=lesson'), shows: '.road-item' },
+  { name: 'a chapter’s activities', open: load('course=transactions'), shows: '.road-item' },
   {
     name: 'For operators',
     async open(reader) {

@@ -6,11 +6,11 @@ import { t } from '../language/translate.ts';
 
 /** The kinds of item under “Go deeper”, in display order. */
 export const DEEPER_KINDS = [
-  'puzzle',
   'lesson',
+  'challenge',
+  'puzzle',
   'experiment',
   'rule',
-  'challenge',
   'story',
 ] as const;
 
@@ -22,7 +22,7 @@ export type OpeningOrClosing = 'opening' | 'closing';
 export type ItemKind = DeeperKind | OpeningOrClosing | 'drill';
 
 export interface Chapter {
-  /** Identifies the chapter's section in a URL, as in `?course=leaders`. */
+  /** Identifies the list of the chapter's optional items in a URL, as in `?course=leaders`. */
   readonly id:
     | 'leaders'
     | 'log'

@@ -17,6 +17,7 @@ import './panels/links/link-squares.css';
 import './screens/teachers/teach.css';
 import './screens/course/road.css';
 import './screens/course/road-sheet.css';
+import './screens/course/go-deeper.css';
 import './screens/course/road-vertical.css';
 import './screens/course/sketches.css';
 import './panels/events/event-log.css';

@@ -28,7 +28,7 @@ import { screenFailed } from '../panels/clusters/failed.tsx';
 const AroundCluster = deferred(() => import('./around-cluster.tsx'), 'AroundCluster');
 
 const StageTerms = lazily(() => import('../panels/glossary/term-popover.tsx'), 'StageTerms');
-const Road = lazily(() => import('../screens/course/road.tsx'), 'Road');
+const Course = lazily(() => import('../screens/course/course.tsx'), 'Course');
 const ForOperators = lazily(() => import('../screens/course/for-operators.tsx'), 'ForOperators');
 const ForTeachers = lazily(() => import('../screens/teachers/for-teachers.tsx'), 'ForTeachers');
 const Bench = lazily(() => import('../screens/workbench/bench.tsx'), 'Bench');
@@ -127,7 +127,7 @@ const TEACHERS: Readonly<Record<TeachersPage, ReactNode>> = {
 function pageOf(route: Route): ReactNode {
   switch (route.screen) {
     case 'course':
-      return <Road />;
+      return <Course />;
     case 'operators':
       return <ForOperators />;
     case 'teachers':

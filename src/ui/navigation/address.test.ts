@@ -9,7 +9,7 @@ import { TEACHERS_PAGES, type Route } from './route.ts';
 const ADDRESSES: readonly [string, Route][] = [
   ['', { screen: 'first' }],
   ['?course', { screen: 'course' }],
-  ['?course=leaders', { screen: 'course', fold: 'leaders' }],
+  ['?course=leaders', { screen: 'course', deeper: 'leaders' }],
   ['?operators', { screen: 'operators' }],
   ['?teachers', { screen: 'teachers' }],
   ...TEACHERS_PAGES.map((page): [string, Route] => [

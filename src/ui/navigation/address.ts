@@ -94,7 +94,7 @@ function namedScreen(search: string, hash: string): Route {
   if (query.has('slides') || query.has('review')) return slidesScreen(query);
   if (query.has('teachers')) return teachersScreen(query);
   if (query.has('operators')) return { screen: 'operators' };
-  if (query.has('course')) return { screen: 'course', fold: query.get('course') || undefined };
+  if (query.has('course')) return { screen: 'course', deeper: query.get('course') || undefined };
   if (query.has('odds')) return { screen: 'odds', outcome: query.get('odds') || undefined };
   if (query.has('bank')) return { screen: 'bank' };
   if (query.has('traffic')) return { ...benchOf(query), traffic: true };
@@ -258,7 +258,7 @@ function urlPartsOf(route: Route): UrlParts {
       };
     }
     case 'course':
-      return { parameters: { course: route.fold ?? true } };
+      return { parameters: { course: route.deeper ?? true } };
     case 'bank':
     case 'operators':
       return { parameters: { [route.screen]: true } };

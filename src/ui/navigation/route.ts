@@ -67,8 +67,8 @@ export type ClusterScreen =
 
 type Screen =
   | ClusterScreen
-  /** The course overview. `fold` is the id of the chapter whose “Go deeper” section is expanded. */
-  | { readonly screen: 'course'; readonly fold?: string | undefined }
+  /** The course's road, or its optional activities if `deeper` names a kind of them or a chapter. */
+  | { readonly screen: 'course'; readonly deeper?: string | undefined }
   | { readonly screen: 'operators' }
   /** The pages for teachers. `plan` is the id of the teaching plan that the `run-sheet` page shows. */
   | {

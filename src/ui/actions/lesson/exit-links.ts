@@ -51,8 +51,8 @@ export function listOf(place: ItemPlace | null, { screen }: Pick<Route, 'screen'
   if (place === null)
     return isFromTeacher(screen) ? linkTo(t('Course'), { screen: 'course' }) : toTeachers();
   if (place.chapter === null) return linkTo(t('For operators'), { screen: 'operators' });
-  const fold = ROAD.includes(place) ? undefined : place.chapter.id;
-  return linkTo(t('Course'), { screen: 'course', fold });
+  const deeper = ROAD.includes(place) ? undefined : place.kind;
+  return linkTo(t('Course'), { screen: 'course', deeper });
 }
 
 /** The link shown at the end of an assignment task, or null if no task is open. */

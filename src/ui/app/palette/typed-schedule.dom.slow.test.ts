@@ -30,8 +30,8 @@ test('the palette opens a pasted table with its columns', async () => {
 });
 
 test('the course, the teachers’ page and a file lead to schedules', async () => {
-  const page = await openPage('?course=isolation&storage=memory');
-  await clickIn(page, '.road-sheet', /^Textbook schedules/);
+  const page = await openPage('?course=puzzle&storage=memory');
+  await clickIn(page, '.deeper-list', /^Textbook schedules/);
   expect(page.window.location.search).toContain('schedule=lost-update');
   await back(page);
   await page.press('{Control>}k{/Control}');

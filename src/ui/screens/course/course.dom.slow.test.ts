@@ -19,7 +19,7 @@ const localStorage = {
 };
 
 test('the course shows the best marks, and continues with the first unseen stop', async () => {
-  const page = await openPage('?course=leaders&storage=memory', { localStorage });
+  const page = await openPage('?course&storage=memory', { localStorage });
   expect(page.texts('.road-tally')).toEqual(['3 seen, 1 with every answer right']);
   expect(page.texts('.road-words small').slice(0, 5)).toEqual([
     'All correct',
@@ -28,12 +28,13 @@ test('the course shows the best marks, and continues with the first unseen stop'
     'Seen',
     '3 min',
   ]);
+  await page.click(/^Go deeper/);
+  await page.click('Leaders');
+  expect(queryOf(page)).toBe('course=leaders');
   expect(page.texts('.road-item-note', 'Challenges')).toEqual(['Solved in 2 actions']);
   expect(page.texts('.road-item-note', 'Write the rule')).toEqual(['2 tries']);
 
-  await page.click('Go deeper 7 more', { within: 'Leaders' });
-  expect(queryOf(page)).toBe('course');
-
+  await page.click('Course');
   await page.click(/^Continue with stop 3 · 4 min/);
   expect(queryOf(page)).toMatch(/^scene=write-done&/);
 });
@@ -41,14 +42,16 @@ test('the course shows the best marks, and continues with the first unseen stop'
 test('each row and link opens its own screen, which leads back to its list', async () => {
   const page = await openPage('?course&seed=1&storage=memory');
   for (const [name, query] of [
-    [/^Go deeper 15 more/, 'course=majorities'],
+    [/^Go deeper/, 'course=lesson'],
+    [/^Write the rule/, 'course=rule'],
     [/^Can the leader answer this read/, 'rule=read'],
-    ['Course', 'course=majorities'],
+    ['Course', 'course=rule'],
+    ['Course', 'course'],
     [/^For teachers/, 'teachers'],
     ['Course', 'course'],
     [/^What happens when the leader fails/, 'scene=lose-the-leader&step=1'],
     ['Course', 'course'],
-    [/^For operators 9 drills/, 'operators'],
+    [/^For operators/, 'operators'],
     ['Loom', ''],
     ['Course', 'course'],
     ['Workbench', 'bench'],

@@ -65,12 +65,12 @@ export type NextInCourse =
 
 /**
  * Lessons that were in an earlier chapter in release 1.0.0. Progress on them does not mean that the user skipped this
- * chapter's intro.
+ * chapter's opening.
  */
 const MOVED_TO_ISOLATION: ReadonlySet<string> = new Set(['versions-seek', 'txn-same-key']);
 
 /**
- * Checks whether the user has yet to do an item. A lesson is pending until it has been seen. A chapter's intro or finale
+ * Checks whether the user has yet to do an item. A lesson is pending until it has been seen. A chapter's opening or closing
  * stops being pending as soon as the user starts it or moves past it.
  */
 function isPending(place: ItemPlace, earned: Achievements): boolean {

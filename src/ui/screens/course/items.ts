@@ -49,7 +49,7 @@ export function titleOf(place: ItemPlace): string {
   }
 }
 
-/** The duration of a chapter's intro or finale. It is set here because lesson files can specify only whole minutes. */
+/** The duration of a chapter's opening or closing. It is set here because lesson files can specify only whole minutes. */
 const BOOKEND_MINUTES = 0.5;
 /** One with a transaction schedule takes longer, because the reader tries orders or crashes instead of following along. */
 const SCHEDULE_BOOKEND_MINUTES = 2;

@@ -1,4 +1,4 @@
-// Renders the top bar of the course map, and of the landing pages for operators and teachers.
+// Renders the top bar of the course map, and of the pages that it links to.
 
 import { t } from '../../../language/translate.ts';
 import { chooseScreen, openWorkbench } from '../../actions/cluster-screen.ts';

@@ -1,13 +1,11 @@
-// Renders one chapter of the course map (the “road”): its card, a button for each lesson, and the “Go deeper” toggle.
+// Renders one chapter of the course map (the “road”): its card, and a button for its opening, lessons and closing.
 
-import { useId } from 'react';
 import { rich, t } from '../../../language/translate.ts';
 import { placeLabel, ROAD, type Chapter, type ItemPlace } from '../../../lessons/road.ts';
 import { Icon } from '../../components/icon.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
-import { navigate, replaceRoute, routeNow, useRoute } from '../../navigation/navigate.ts';
-import { deeperIn, DeeperSheet } from './deeper-sheet.tsx';
+import { navigate } from '../../navigation/navigate.ts';
 import { Emphasized } from '../../components/emphasized.tsx';
 import { minutesOf, titleOf } from './items.ts';
 import {
@@ -28,53 +26,24 @@ interface Props {
   readonly reached: number;
 }
 
-/** Returns the text next to “Go deeper”. Puzzles are counted separately, so that users can tell that there are games. */
-function deeperWords(chapter: Chapter): string {
-  const puzzles = chapter.deeper.puzzle?.length ?? 0;
-  const count = deeperIn(chapter).length - puzzles;
-  return puzzles === 0
-    ? t('{count} more', { count })
-    : t('{puzzles} puzzles, {count} more', { puzzles, count });
-}
-
-export function RoadChapter({ chapter, earned, reached }: Props) {
-  const isOpen = useRoute((route) => route.screen === 'course' && route.fold === chapter.id);
-  const sheetId = useId();
-  const toggle = (): void =>
-    replaceRoute({ ...routeNow(), screen: 'course', fold: isOpen ? undefined : chapter.id });
-  return (
-    <>
-      <section className="road-chapter" aria-label={chapter.title()}>
-        <div className="road-card">
-          <div>
-            <h2>{chapter.title()}</h2>
-            <p>
-              <Phrased text={chapter.about()} />
-            </p>
-          </div>
-          <Sketch chapter={chapter.id} />
-        </div>
-        <ol className="road-stops">
-          {ROAD.filter((place) => place.chapter === chapter).map((place) => (
-            <RoadStop key={place.id} place={place} earned={earned} reached={reached} />
-          ))}
-        </ol>
-        <button
-          type="button"
-          className="road-deeper"
-          aria-expanded={isOpen}
-          aria-controls={isOpen ? sheetId : undefined}
-          onClick={toggle}
-        >
-          <strong>{t('Go deeper')}</strong>
-          <i /> {deeperWords(chapter)}
-          <Icon name={isOpen ? 'up' : 'down'} />
-        </button>
-      </section>
-      {isOpen && <DeeperSheet chapter={chapter} id={sheetId} />}
-    </>
-  );
-}
+export const RoadChapter = ({ chapter, earned, reached }: Props) => (
+  <section className="road-chapter" aria-label={chapter.title()}>
+    <div className="road-card">
+      <div>
+        <h2>{chapter.title()}</h2>
+        <p>
+          <Phrased text={chapter.about()} />
+        </p>
+      </div>
+      <Sketch chapter={chapter.id} />
+    </div>
+    <ol className="road-stops">
+      {ROAD.filter((place) => place.chapter === chapter).map((place) => (
+        <RoadStop key={place.id} place={place} earned={earned} reached={reached} />
+      ))}
+    </ol>
+  </section>
+);
 
 function RoadStop({ place, earned, reached }: Omit<Props, 'chapter'> & { place: ItemPlace }) {
   const { verticalRoad } = useScreenKind();
@@ -82,7 +51,8 @@ function RoadStop({ place, earned, reached }: Omit<Props, 'chapter'> & { place: 
   const isNext = place === nextOnRoad(earned);
   const isStop = place.stop !== null;
   const Words = isStop ? StopWords : BookendWords;
-  const isOnlyDisc = !isStop && !verticalRoad;
+  // The winding road has room for the name of an opening or closing, but not for its title.
+  const isTitleHidden = !isStop && !verticalRoad;
   return (
     <li data-walked={index < reached || undefined} data-bookend={isStop ? undefined : place.kind}>
       <button
@@ -90,13 +60,18 @@ function RoadStop({ place, earned, reached }: Omit<Props, 'chapter'> & { place: 
         className="road-stop"
         data-earned={itemProgressOf(place, earned).kind}
         aria-current={isNext ? 'step' : undefined}
-        title={isOnlyDisc ? `${placeLabel(place)} · ${titleOf(place)}` : undefined}
+        title={isTitleHidden ? titleOf(place) : undefined}
         onClick={() => navigate({ screen: 'scene', source: place.id })}
       >
         <span className="road-disc" aria-hidden="true">
           {place.stop ?? <Icon name={place.kind === 'opening' ? 'kill' : 'flag'} size={14} />}
         </span>
-        <span className={isOnlyDisc ? 'unseen' : 'road-words'}>
+        {isTitleHidden && (
+          <span className="road-disc-name" aria-hidden="true">
+            {placeLabel(place)}
+          </span>
+        )}
+        <span className={isTitleHidden ? 'unseen' : 'road-words'}>
           <Words place={place} earned={earned} isNext={isNext} />
           {isNext && verticalRoad && <Icon name="play" size={20} />}
         </span>
@@ -138,7 +113,7 @@ function StopWords({ place, earned, isNext }: WordsProps) {
   );
 }
 
-/** The text of a chapter's intro or finale. */
+/** The text of a chapter's opening or closing. */
 const BookendWords = ({ place, earned, isNext }: WordsProps) =>
   isNext ? (
     <>

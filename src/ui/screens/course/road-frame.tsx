@@ -1,11 +1,11 @@
-// The layout of the course map (the “road”) and the pages for operators and teachers: a top bar over a scrolling page.
+// The layout of the course map (the “road”) and the pages that it links to: a top bar over a scrolling page.
 
 import type { ReactNode } from 'react';
 import { useScreenKind } from '../../components/use-size.ts';
 import { RoadBar } from './road-bar.tsx';
 
 interface Props {
-  /** Whether this is the landing page for operators or teachers, rather than the course map. */
+  /** Whether this is a page that the course map links to, rather than the map itself. */
   readonly isLandingPage?: boolean;
   readonly children: ReactNode;
 }

@@ -27,14 +27,19 @@ export function RoadHead({ earned }: { readonly earned: Achievements }) {
   const isAtStop = verticalRoad && (upNext.kind === 'start' || upNext.kind === 'continue');
   return (
     <div className="road-head">
-      <h1>{t('One road through TiKV.')}</h1>
+      <h1>{t('Learn TiKV in one evening.')}</h1>
       <p>
-        {paragraph([
-          phone && seen > 0
-            ? null
-            : t('TiKV is a database that runs on many computers and survives their failures.'),
-          t('{stops} stops, {minutes} minutes.', { stops: STOPS.length, minutes }),
-        ])}
+        {seen === STOPS.length
+          ? t('You have seen every stop, and that is enough. All the rest is optional.')
+          : paragraph([
+              phone && seen > 0
+                ? null
+                : t('TiKV is a database that runs on many computers and survives their failures.'),
+              t('These {stops} stops are enough: {minutes} minutes.', {
+                stops: STOPS.length,
+                minutes,
+              }),
+            ])}
       </p>
       <div className="road-onward">
         {!isAtStop && <Continue upNext={upNext} />}

@@ -1,13 +1,13 @@
-// Renders the road (the course map): its chapters in two rows, followed by links for operators and teachers.
+// Renders the road (the course map): its chapters in two rows, followed by links to everything that is optional.
 
-import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { useLayoutEffect, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { CHAPTERS, ROAD } from '../../../lessons/road.ts';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
-import { navigate, useNavigation, useRoute } from '../../navigation/navigate.ts';
+import { navigate, useNavigation } from '../../navigation/navigate.ts';
+import type { Route } from '../../navigation/route.ts';
 import { offersTeaching, carriedLessons } from '../../navigation/page-meta.ts';
-import { DRILLS } from './items.ts';
 import { firstPending } from './item-progress.ts';
 import { RoadChapter } from './road-chapter.tsx';
 import { RoadFrame } from './road-frame.tsx';
@@ -20,7 +20,7 @@ import { inLanguage } from '../../../language/authored.ts';
 import { Ticked } from '../../components/ticked.tsx';
 import { assignments } from '../../state/library/joined-assignments.ts';
 
-/** Must match the columns in road.css. The two links take the last cell of the second row. */
+/** Must match the columns in road.css. The links take the last cell of the second row. */
 const COLUMNS = 4;
 const ROWS = [CHAPTERS.slice(0, COLUMNS), CHAPTERS.slice(COLUMNS)];
 const SECOND_ROW = ROAD.findIndex(({ chapter }) => chapter === CHAPTERS[COLUMNS]);
@@ -30,7 +30,7 @@ export function Road() {
   const next = firstPending(earned);
   const reached = next === null ? ROAD.length : ROAD.indexOf(next);
   const { verticalRoad } = useScreenKind();
-  useScrollToCurrent();
+  useScrollToNext();
   return (
     <RoadFrame>
       <RoadHead earned={earned} />
@@ -42,51 +42,42 @@ export function Road() {
             {chapters.map((chapter) => (
               <RoadChapter key={chapter.id} chapter={chapter} earned={earned} reached={reached} />
             ))}
-            {!verticalRoad && i === ROWS.length - 1 && <AudienceLinks />}
+            {!verticalRoad && i === ROWS.length - 1 && <OtherPages />}
           </div>
         ))}
       </div>
-      {verticalRoad && <AudienceLinks />}
+      {verticalRoad && <OtherPages />}
     </RoadFrame>
   );
 }
 
-const reveal = (selector: string): void =>
-  document.querySelector(selector)?.scrollIntoView({ block: 'nearest' });
-
-/** Scrolls to the open “Go deeper” section or, in the vertical layout, to the next lesson, except after Back or a reload. */
-function useScrollToCurrent(): void {
-  const fold = useRoute((route) => (route.screen === 'course' ? route.fold : undefined));
-  const { verticalRoad } = useScreenKind();
-  const shown = useRef<{ readonly fold: string | undefined }>(null);
+/** In the vertical layout, scrolls to the next lesson when the road opens, except after Back or a reload. */
+function useScrollToNext(): void {
   useLayoutEffect(() => {
-    const before = shown.current;
-    shown.current = { fold };
-    const keepsScroll =
-      before === null ? useNavigation.getState().by === 'return' : before.fold === fold;
-    if (keepsScroll) return;
-    if (fold !== undefined) {
-      reveal('.road-sheet');
-      // If the section is taller than the window, keep its button and top in view.
-      reveal('.road-deeper[aria-expanded=true]');
-    } else if (before === null && verticalRoad) reveal('.road-stop[aria-current]');
-  }, [fold, verticalRoad]);
+    if (useNavigation.getState().by === 'return') return;
+    document
+      .querySelector('[data-shape=vertical] .road-stop[aria-current]')
+      ?.scrollIntoView({ block: 'nearest' });
+  }, []);
 }
 
-const AudienceLinks = () => (
-  <nav
-    className="road-doors"
-    aria-label={offersTeaching() ? t('Operators and teachers') : t('For operators')}
-  >
-    <AudienceLink
-      screen="operators"
+const OtherPages = () => (
+  <nav className="road-doors" aria-label={t('Beyond the road')}>
+    <PageLink
+      to={{ screen: 'course', deeper: 'lesson' }}
+      icon="book"
+      title={t('Go deeper')}
+      about={t('Optional lessons and challenges')}
+    />
+    <PageLink
+      to={{ screen: 'operators' }}
       icon="disk"
       title={t('For operators')}
-      about={t('{count} drills for what you will be paged for', { count: DRILLS.length })}
+      about={t('Drills for being on call')}
     />
     {offersTeaching() && (
-      <AudienceLink
-        screen="teachers"
+      <PageLink
+        to={{ screen: 'teachers' }}
         icon="stage"
         title={t('For teachers')}
         about={t('Class plans, homework, grades and your own lessons')}
@@ -95,15 +86,15 @@ const AudienceLinks = () => (
   </nav>
 );
 
-interface AudienceLinkProps {
-  readonly screen: 'operators' | 'teachers';
+interface PageLinkProps {
+  readonly to: Route;
   readonly icon: IconName;
   readonly title: string;
   readonly about: string;
 }
 
-const AudienceLink = ({ screen, icon, title, about }: AudienceLinkProps) => (
-  <button type="button" className="road-door" onClick={() => navigate({ screen })}>
+const PageLink = ({ to, icon, title, about }: PageLinkProps) => (
+  <button type="button" className="road-door" onClick={() => navigate(to)}>
     <Icon name={icon} />
     <span>
       <strong>{title}</strong> <small>{about}</small>
