@@ -1,5 +1,7 @@
 // Runs a put, get, delete or scan on transactional keys as a transaction of its own. A write commits in one phase, so
 // it takes one log entry and leaves no lock. (TiDB: pkg/session, a statement in autocommit mode)
+//
+// The write sets an unused bit of `txn_source`, by which Loom's views recognize it.
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';

@@ -2,6 +2,10 @@
 // primary key, which commits the transaction, and commits the other keys in the background. There are two shortcuts: an
 // async commit is complete once every key is locked, and a one-phase commit needs only a single prewrite.
 // (client-go: txnkv/transaction/{2pc,commit,cleanup}.go)
+//
+// If an unanswered one-phase commit is retried in two phases, Loom asks the primary for the commit timestamp, whereas
+// client-go reports that of the second attempt. An async commit first checks the keys that are only checked, because
+// the locks alone would commit it. client-go sends checks and locks together.
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';

@@ -1,6 +1,8 @@
 // One round of garbage collection, which one client runs for the whole cluster. It gets a safe point from PD, resolves
 // every older lock, waits until all clients know the safe point, and then deletes the old versions.
 // (client-go: tikv/gc.go; TiDB: pkg/store/gcworker)
+//
+// A client fetches the safe point when it needs it, and polls only while stale reads are on. client-go always polls.
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';

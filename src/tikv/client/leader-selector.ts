@@ -1,6 +1,9 @@
 // Finds the replica for a request that only the leader can serve. It starts with the cached leader, follows the hints
 // in NotLeader errors, and otherwise tries one replica after another. (client-go: internal/locate/replica_selector.go
 // nextForReplicaReadLeader)
+//
+// If a store leaves raw writes unanswered, its Regions are looked up again after three timeouts in a row. client-go
+// does that after a failed health check.
 
 import { must } from '../../base/assert.ts';
 import type { RegionAndLeader } from '../pd/message.ts';

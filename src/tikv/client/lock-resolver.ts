@@ -1,6 +1,10 @@
 // Resolves other transactions' locks. The client first asks the lock's primary, which alone knows the outcome, and then
 // commits or rolls back the lock to match. A writer waits until the lock is gone. A reader continues as soon as it
 // knows enough, while the cleanup runs in the background. (client-go: txnkv/txnlock/lock_resolver.go)
+//
+// Loom gets a fresh timestamp, asks about the lock's owner after every wait, and removes expired pessimistic locks one
+// by one. client-go uses a cached timestamp, can skip the question, and removes a Region's locks together. Loom also
+// forgets a cached commit that a lock contradicts, because an unsafe recovery may have lost it. client-go trusts it.
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';

@@ -1,5 +1,9 @@
 // A reader regularly reports its timestamp to PD, so that garbage collection keeps the versions that it needs. (TiDB:
 // pkg/domain/infosync ReportMinStartTS)
+//
+// A failed report is repeated. If PD hears none for 15 s, the reader is unprotected until the next one arrives. A read
+// in the past outside a transaction is unprotected for its first 5 s. After PD's own outage or a jump of its clock, the
+// safe point stays where it is for 15 s.
 
 import { microsOf } from '../config.ts';
 import { isOn } from '../rules/decide.ts';

@@ -1,6 +1,9 @@
 // Chooses the replicas for a stale read or follower read. It works in passes, each of which tries every reachable replica
 // until one serves the read. Between passes, it backs off and reloads the Region. (client-go:
 // internal/locate/replica_selector.go nextForReplicaReadMixed, ReplicaSelectMixedStrategy)
+//
+// After all replicas have failed, the Region stays cached until PD answers. client-go invalidates it, unless a read
+// timed out.
 
 import { must } from '../../base/assert.ts';
 import type { RegionId, StoreId } from '../ids.ts';

@@ -1,5 +1,8 @@
 // A stale read chooses a timestamp in the past without asking PD, so that a nearby replica can serve it on its own.
 // (client-go: oracle/oracles/pd.go GetStaleTimestamp; TiDB: expression/builtin_time.go, tidb_bounded_staleness)
+//
+// A timestamp that may be in the future is checked only before a leader is involved, since no safe-ts can be above PD's
+// time. client-go checks it before every read.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { StoreId } from '../ids.ts';

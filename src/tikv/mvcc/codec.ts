@@ -1,6 +1,9 @@
 // Encodes numbers and byte strings as TiKV's records do: var u64 (7 bits per byte, low bits first), u64 (big-endian) and
 // compact bytes (a zigzag var length, then the bytes). Invariant: decoding returns what was encoded, and any other input
 // is rejected with its column family, key and offset. (TiKV: components/tikv_util/src/codec/{number,bytes}.rs)
+//
+// An unknown field in a record counts as damage, as does a number from 2^53 to 2^64 − 2. TiKV stops reading at an
+// unknown field. `last_change` and `generation` are only preserved, whereas TiKV uses them.
 
 import { hexOf, u64Bytes, type Bytes } from '../../base/bytes.ts';
 import type { Cf } from '../kv/engine.ts';

@@ -3,6 +3,8 @@
 // of the sampled reads. Writes and follower reads do not count, and a new leader starts from zero. Each second is
 // evaluated when the next second's first read arrives, so no timer is needed. (TiKV:
 // components/raftstore/src/store/worker/split_controller.rs, split_config.rs)
+//
+// Loom tries every sampled key. TiKV needs 100 samples, and tries the keys of 20.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { below, type Rng } from '../../base/rng.ts';

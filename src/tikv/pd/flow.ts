@@ -1,6 +1,8 @@
 // Computes a Region's read and write rates. The leader's heartbeats count writes and leader reads, and each store's
 // heartbeats count follower reads and stale reads. Rates are measured over at least a second, so that a burst of
 // heartbeats does not cause a spike. (PD: pkg/core/region.go, pkg/statistics/hot_peer.go)
+//
+// The real PD's hot cache takes all reads from the stores' heartbeats.
 
 import type { Settings } from '../config.ts';
 import { SECOND, type Micros, type StoreId } from '../ids.ts';

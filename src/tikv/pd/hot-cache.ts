@@ -1,5 +1,8 @@
 // Decides which Regions are hot. The merge checker, the schedulers and the `hot` commands all rely on this. (PD:
 // pkg/statistics/hot_peer_cache.go, utils/constant.go)
+//
+// Follower reads and stale reads count at the store that serves them. Loom judges a Region as a whole, by the mean of
+// five heartbeats. The real PD judges each replica by a median, and also by CPU.
 
 import type { Settings } from '../config.ts';
 

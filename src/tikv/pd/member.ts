@@ -1,6 +1,9 @@
 // One member of a PD group. The members elect a Raft leader, which then writes its name into the leader key. The holder
 // of that key serves requests for as long as a majority renews its lease. A successor first waits for that lease to
 // end, so two members never serve at once. (PD: server/server.go leaderLoop, pkg/member, pkg/election/lease.go)
+//
+// A member hands over after three wins in a row within five minutes, whereas the real PD also counts wins that are not
+// in a row. It also hands over when a write has taken two leases, where the real PD loses its lease or resigns.
 
 import type { Rng } from '../../base/rng.ts';
 import { microsOf, type SettingChanges, type Settings } from '../config.ts';

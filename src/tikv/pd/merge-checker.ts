@@ -1,6 +1,8 @@
 // Decides which small Region merges into which neighbor, and builds the pair of operators for it. The source's operator
 // first moves its replicas to the target's stores. The target's operator only waits, which blocks other operators. (PD:
 // pkg/schedule/checker/merge_checker.go, operator/create_operator.go CreateMergeRegionOperator)
+//
+// Both of a merge's operators end as successes. In the real PD, the source's operator ends when its Region is gone.
 
 import { microsOf } from '../config.ts';
 import type { RegionId } from '../ids.ts';

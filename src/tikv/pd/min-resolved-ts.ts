@@ -1,5 +1,8 @@
 // Tracks the cluster's resolved timestamp, which is the lowest that any store with leaders has reported. It is kept only
 // in memory. (PD: server/cluster/cluster.go checkAndUpdateMinResolvedTS)
+//
+// Loom's stores send it with their heartbeats, and keep it behind the locks of replicas that have no safe-ts. TiKV has
+// a separate call and leaves such replicas out, and the real PD saves the result.
 
 import type { StoreId } from '../ids.ts';
 import type { PdEvent } from './event.ts';

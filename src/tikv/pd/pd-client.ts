@@ -1,6 +1,8 @@
 // Sends a store's or client's calls to the PD member that it believes is the leader. If that member refuses, is
 // unreachable or stays silent, it asks all members who the leader is, and resends its open calls there. A standalone PD
 // needs none of this. (PD: client/servicediscovery; TiKV: components/pd_client/src/util.rs)
+//
+// A caller asks all members for the leader after a refusal or a silence. The real PD's callers also poll.
 
 import { microsOf, type Settings } from '../config.ts';
 import { PD_NODE, pdNodes, type Micros, type NodeId } from '../ids.ts';

@@ -1,5 +1,7 @@
 // Shares each Region's leader within a PD group, so that the next PD leader can route and schedule before any heartbeat
 // arrives. The real PD streams this to its followers outside etcd. Loom stores it like any other row. (PD: pkg/syncer)
+//
+// Loom's followers get Regions through the group's log. The real PD has a separate Region syncer.
 
 import type { Plain } from '../../base/plain.ts';
 import { putOp, type DiskKey, type DiskOp } from '../disk.ts';

@@ -1,6 +1,12 @@
 // Online unsafe recovery. PD turns the failed stores into tombstones, and leads the others through a series of stages.
 // In each stage, a store gets a plan in the response to a heartbeat, and reports back in a later heartbeat. As in the
 // real PD, a recovery does not survive a restart. (PD: pkg/unsaferecovery/unsafe_recovery_controller.go)
+//
+// This differs from the real PD in four small ways. Loom forgets only the Regions that no survivor knows in that state,
+// and not all Regions at the end. A timeout names the stores that forced leaders waited for, and not those that have
+// not reported. The demotion raises the epoch above all surviving tombstones and every version that PD may have
+// allowed, instead of being an ordinary membership change. And a forced leader's entries go to every survivor, even one
+// without disk space.
 
 import { clonePlain } from '../../base/plain.ts';
 import type { Settings } from '../config.ts';

@@ -1,4 +1,6 @@
 // Starts an election and counts the votes.
+//
+// Unlike in raft-rs, a peer does not campaign while it has a snapshot that is not stored yet.
 
 import { decide } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';

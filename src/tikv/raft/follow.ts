@@ -1,4 +1,7 @@
 // The follower's side of replication: it handles the leader's appends, heartbeats and snapshots.
+//
+// Unlike raft-rs, a follower does not restore a snapshot that is older than the one it requested and whose entry is in
+// its log, because that would remove acknowledged entries.
 
 import { decide, holds, isOn } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';

@@ -1,4 +1,8 @@
 // Appends proposals to the leader's log, which is the first step of every write in Raft.
+//
+// In a joint configuration, Loom refuses an empty membership change that names a transition, because no peer could
+// apply it. raft-rs commits it. Loom also resets the size of uncommitted entries on every change of role, and raft-rs
+// only on becoming leader.
 
 import { decide, holds } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';

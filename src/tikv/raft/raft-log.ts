@@ -7,6 +7,8 @@
 // Invariants: applied <= committed, applied <= persisted + maxApplyUnpersisted, and persisted < unstable.offset (or the
 // snapshot's index). If a leader restarts after applying entries that were not on its disk yet, `committed` starts out
 // below `applied` and has to catch up.
+//
+// An index that the log lacks never matches, whereas in raft-rs it matches term 0.
 
 import { assert, AssertionFailed } from '../../base/assert.ts';
 import { isConfChange, limitSize, NO_ENTRIES, NO_LIMIT, type Entry } from './entry.ts';

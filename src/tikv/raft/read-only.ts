@@ -1,6 +1,8 @@
 // Queues reads, in arrival order, until a quorum confirms the leader. Confirming one read confirms all earlier ones, so
 // each heartbeat round has a token that is unique within the term. Otherwise a late response to an earlier round with the
 // same context could confirm later reads. (TiKV: raft-rs read_only.rs)
+//
+// raft-rs uses the request's context instead of a token.
 
 import { u64Bytes, type Bytes } from '../../base/bytes.ts';
 import type { Message } from './message.ts';

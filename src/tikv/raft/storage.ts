@@ -1,5 +1,7 @@
 // The interface through which a peer reads what its host has stored, and an in-memory implementation. Raft never
 // writes to storage. A Ready tells the host what to write. (TiKV: raft-rs storage.rs)
+//
+// Reads are always synchronous. raft-rs can also fetch old entries asynchronously.
 
 import { assert } from '../../base/assert.ts';
 import { limitSize, NO_LIMIT, type Entry } from './entry.ts';

@@ -1,6 +1,10 @@
 // A request's deadline on a store. It is checked when the request reaches the front of the processor's queue or of either
 // kind of latch. Once a write has been proposed, the deadline no longer applies. (TiKV:
 // components/tikv_util/src/deadline.rs)
+//
+// In Loom the store works out the deadline from the client's timeout, and checks it when the request's turn comes at
+// the processor or a latch. In TiKV the request carries it, only writes leave a reserve for the answer, more stages
+// check it, and raw reads have none.
 
 import type { Micros } from '../ids.ts';
 import { holds } from '../rules/decide.ts';

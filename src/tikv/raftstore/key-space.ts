@@ -1,6 +1,8 @@
 // Converts between user keys and Region bounds. Bounds are encoded keys from two spaces: raw keys under `r`, and
 // transactional keys under `x`. Users see and type keys without the prefix. (TiKV: components/api_version/src/api_v2.rs;
 // client-go: pd_codec.go)
+//
+// The store adds the prefix. In TiKV's API V2, the client does.
 
 import type { Bytes, BytesRange } from '../../base/bytes.ts';
 import { decodeBytes, encodeBytes } from '../kv/memcomparable.ts';

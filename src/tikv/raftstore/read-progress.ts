@@ -1,5 +1,8 @@
 // Tracks a replica's safe-ts, the timestamp up to which it may answer reads without asking the leader. The safe-ts is
 // kept only in memory, so it is 0 after a restart. (TiKV: raftstore/src/store/util.rs RegionReadProgress)
+//
+// A replica that restarted, or whose Region grew by a snapshot, starts at 0 and ignores promises for earlier entries,
+// which may be for fewer keys. TiKV ignores only those from before a merge that it has applied since its start.
 
 import { NONE } from '../../base/lists.ts';
 import type { RegionId } from '../ids.ts';

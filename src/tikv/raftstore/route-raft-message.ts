@@ -1,6 +1,10 @@
 // Routes a Raft message before any peer sees it. The message may go to an existing peer, create a peer, reveal that a
 // peer was removed, or come from a removed peer that needs to be told so. (TiKV: raftstore/src/store/fsm/store.rs
 // check_msg, maybe_create_peer; fsm/peer.rs check_msg, handle_gc_peer_msg)
+//
+// A replica without data stores its term and vote, so that it cannot vote twice, and if its Region merges, it stays
+// until its store restarts. TiKV keeps them in memory, and after a merge the replica asks its peers and destroys
+// itself.
 
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
 import { newMessage, type RaftSnapshot } from '../raft/message.ts';

@@ -2,6 +2,8 @@
 // Until A has stored the fact that the removal is committed, A cannot win an election without B. If B is destroyed and
 // A then loses power, the Region is stuck. So A announces the commit only after it has applied the removal, and A can
 // also learn of the commit from B's tombstone.
+//
+// TiKV has no such guards. These cases were found in Loom, and have not been reproduced on TiKV.
 
 import { decodeConfChange } from '../raft/conf-change.ts';
 import type { Message } from '../raft/message.ts';

@@ -3,6 +3,11 @@
 // CommitMerge once the source has caught up. A source peer that missed the merge is destroyed when the target no longer
 // needs it. (TiKV: fsm/peer.rs on_check_merge, schedule_merge, on_catch_up_logs_for_merge, need_gc_merge,
 // on_merge_result)
+//
+// A replica that missed its Region's merge into another destroys itself once no replica on its store can need it, and a
+// target that then misses it asks for a snapshot. TiKV waits until the target is newer or has left the store. If the
+// target's leader lacks entries for CommitMerge, it hands over its leadership, whereas TiKV assumes that this cannot
+// happen.
 
 import { drain, newList } from '../../base/lists.ts';
 import { microsOf } from '../config.ts';

@@ -2,6 +2,10 @@
 // and has a majority confirm its leadership. It then promises that nothing more will commit at or below that timestamp,
 // or the oldest lock's start timestamp if that is earlier. None of this goes through Raft, so hibernating Regions stay
 // asleep. (TiKV: components/resolved_ts/src/advance.rs, raftstore/src/store/worker/check_leader.rs)
+//
+// A new leader's first CheckLeader carries only a promise that it once made itself, whereas TiKV passes on the newest
+// that it knows. A round without a timestamp from PD sends no CheckLeader, whereas TiKV still delivers the last
+// promise.
 
 import { clonePlain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';

@@ -1,6 +1,9 @@
 // The errors that transactional commands return, named as in TiKV. Each carries its details as fields, so no caller has
 // to parse text. Invariant: an error always means that the command changed nothing. (TiKV: src/storage/mvcc/mod.rs,
 // src/storage/txn/mod.rs; kvproto: kvrpcpb.proto KeyError)
+//
+// Unlike in TiKV, `TxnLockNotFound` says whether the key has no record of the transaction, because only a rollback
+// record proves that a commit failed.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { FixedText } from '../ids.ts';

@@ -1,6 +1,8 @@
 // ResolveLock commits or rolls back a transaction's locks once a client has learned its outcome. It scans the Region
 // for them, whereas ResolveLockLite is given the keys. Both refuse an outcome that contradicts a key's records.
 // (TiKV: src/storage/txn/commands/resolve_lock.rs, resolve_lock_readphase.rs, resolve_lock_lite.rs)
+//
+// For named keys, Loom requires a commit timestamp after the start timestamp. TiKV does not check that.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../mvcc/key.ts';

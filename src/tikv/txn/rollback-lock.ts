@@ -1,6 +1,8 @@
 // Rolls a transaction back on one key. The rollback removes the lock, if there is one, and leaves a record that makes a
 // delayed prewrite fail. A later rollback may replace that record unless it is protected.
 // (TiKV: src/storage/txn/actions/{check_txn_status,cleanup}.rs)
+//
+// Rolling back a committed, force-locked key removes its lock. TiKV panics there.
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
