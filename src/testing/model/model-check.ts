@@ -1,5 +1,8 @@
 // Runs the model check from the command line, on the small or large profiles, and prints the number of states.
 //   node src/scripts/run-entry.mjs src/testing/model/model-check.ts [small|large] [max states] [part of a name]
+//
+// The check tries every order of steps for small transactions on two keys. It compares each state with the transaction
+// invariants, and with a naive model from the Percolator paper.
 
 import { LARGE, SMALL } from './plan.ts';
 import { search } from './search.ts';

@@ -1,5 +1,8 @@
 // Tests that the cluster picture matches the stores' real state during randomized fault runs. LOOM_STORMS sets the number
 // of runs, and LOOM_SEED the first seed.
+//
+// At random moments, and again while scrubbing backward, an oracle compares every log cell, commit line, term, timer,
+// lock, key and meter with the stores' memory and disks.
 
 import { afterAll, expect, test } from 'vitest';
 import { startInMemory } from '../../../lab/in-memory/in-memory.ts';

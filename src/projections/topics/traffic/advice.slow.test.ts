@@ -1,5 +1,8 @@
 // Tests Loom's advice for a busy cluster by following it, and comparing the result with a control run.
 // `LOOM_TRIALS=200 LOOM_TRIAL_SEED=1000 npm run unit -- traffic/advice` runs more trials.
+//
+// Each trial forks a random busy run, and removes the cause that Loom names or takes the step that it offers. It must
+// then keep up with the requests, or serve a tenth more than the untouched run.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
