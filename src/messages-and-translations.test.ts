@@ -1,6 +1,6 @@
-// Checks that every message follows the rules in messages.md, that the localized layers have no hard-coded prose, and
-// that every language translates exactly the existing messages. These checks share a file so that the sources are parsed
-// only once.
+// Checks that every message follows the rules in architecture.md#messages, that the localized layers have no hard-coded
+// prose, and that every language translates exactly the existing messages. These checks share a file so that the
+// sources are parsed only once.
 
 import { expect, test } from 'vitest';
 import { checkMessages } from './scripts/message-check.mjs';

@@ -500,7 +500,7 @@ describe('documentation and comments', () => {
     expect(broken).toEqual([]);
   });
 
-  test.each(['architecture', 'determinism', 'testing', 'tikv-sources'])(
+  test.each(['architecture', 'determinism', 'testing', 'engine'])(
     'the source files mentioned in %s.md exist',
     (page) => {
       const names = [...read(`src/manual/${page}.md`).matchAll(/`([a-z][a-z./-]*\.tsx?)`/g)];

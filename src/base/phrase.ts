@@ -1,5 +1,5 @@
 // Defines a phrase: a translatable message and its values, as plain data. The layers below `language` produce phrases, so
-// that the page can display them in the user's language. (messages.md#what-stays-english)
+// that the page can display them in the user's language. (architecture.md#what-stays-english)
 
 export interface Phrase {
   /** An ICU message. It may use only simple placeholders, because `englishOf` supports nothing else. */

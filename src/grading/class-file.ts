@@ -1,5 +1,4 @@
 // Bundles all of Loom, with a teacher's lessons or assignment, into one HTML file that opens without a server.
-// (architecture.md#the-single-file)
 
 import { strFromU8, strToU8, zipSync } from 'fflate';
 import { base64Of } from '../lab/recording/base64.ts';

@@ -1,5 +1,8 @@
 // Translates and formats ICU messages in this thread's language. The English text is the message's id, so it is
 // readable at the call site.
+//
+// FormatJS formats the messages, because it needs no build step. In the page, each conductor's thread follows the
+// page's language, and a change of language draws every component again.
 
 import type { MessageFormatElement } from '@formatjs/icu-messageformat-parser';
 import { IntlMessageFormat } from 'intl-messageformat';

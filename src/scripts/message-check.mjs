@@ -1,4 +1,4 @@
-// Finds the translatable messages in a source file, and checks them against the rules in messages.md.
+// Finds the translatable messages in a source file, and checks them against the rules in architecture.md#messages.
 import { parse, TYPE } from '@formatjs/icu-messageformat-parser';
 import { parseAst } from 'vite';
 

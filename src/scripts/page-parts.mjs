@@ -1,5 +1,8 @@
 // Splits the page's code into files. The page and its workers are entries of one module graph, so all threads share the
 // same files. A worker has no DOM, so modules that a worker imports are never bundled with page-only modules.
+//
+// A small module that the first screen imports later belongs in the part `soon`, or it would bring a whole part with
+// it. The first screen and embeds get only the styles whose classes their code names.
 import { dirname, join, resolve } from 'node:path';
 import { root } from './project.mjs';
 

@@ -1,5 +1,5 @@
-// A Vite plugin that emits the parts of the single-file build: the HTML with the page's loader, and the workers' loader.
-// grading/class-file.ts later packs the rest of the build into that HTML. (architecture.md#the-single-file)
+// A Vite plugin that emits the parts of the single-file build: the HTML with the page's loader, and the workers'
+// loader. grading/class-file.ts later packs the rest of the build into that HTML.
 import { join } from 'node:path';
 import { build } from 'vite';
 import { contentPolicy } from './content-policy.mjs';

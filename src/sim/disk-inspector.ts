@@ -1,6 +1,6 @@
 // Reads a node's disk at any moment of a recording, including writes that are not synced yet. Unsynced writes have no
-// event, and adding one would change every hash, so the inspector replays the recording in memory and reads that copy. It
-// never touches the running cluster. (architecture.md#looking-inside-a-store)
+// event, and adding one would change every hash, so the inspector replays the recording in memory and reads that copy.
+// It never touches the running cluster.
 
 import { workQueue } from '../base/work-queue.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';

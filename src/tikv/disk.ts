@@ -7,7 +7,7 @@ import type { Plain } from '../base/plain.ts';
 /** TiKV has two engines, each with its own write queue. */
 export type DiskQueue = 'raft' | 'kv';
 
-/** The object stores of a node's disk, one per kind of key. (tikv-sources.md#a-store-on-disk) */
+/** The object stores of a node's disk, one per kind of key. (engine.md#a-store-on-disk) */
 export const DISK_STORES = [
   'meta',
   'raft_log',

@@ -6,7 +6,12 @@ import { parse } from 'postcss';
 import { expect, test } from 'vitest';
 import { filesUnder } from '../scripts/listing.mjs';
 
-/** The breakpoints in pixels, as listed in the manual's architecture.md. */
+/**
+ * The breakpoints in pixels, which `useScreenKind` shares. Below these widths are an upright phone, the phone layout, a
+ * tablet, and a window with no room for three columns. Below these heights are a small embed, a phone on its side, a
+ * small laptop, a projector and a large laptop. A container query may also use `em`, to ask whether a line of text
+ * fits.
+ */
 const BREAKPOINTS: Readonly<Record<string, readonly number[]>> = {
   width: [600, 900, 1240, 1400],
   height: [420, 600, 720, 800, 900],

@@ -1,6 +1,11 @@
-// Wraps opening, deleting and listing IndexedDB databases so that every request and transaction settles. Chromium leaves
-// some of them hanging when it clears storage, and WebKit does when the user leaves the page.
-// (architecture.md#losing-the-databases, #leaving-the-page)
+// Wraps opening, deleting and listing IndexedDB databases so that every request and transaction settles. Chromium
+// leaves some of them hanging when it clears storage, and WebKit does when the user leaves the page.
+//
+// In WebKit, a page that the user leaves can block a database for the next page. That happens if a worker stops with
+// two transactions on one connection (WebKit bug 324094) or just after an explicit commit, which `oneAtATime` and
+// `commitEarly` prevent. It also happens if the back/forward cache freezes a page with its transactions open, which
+// ui/platform/page-cache.ts prevents. A read and a write can still overlap briefly while a cluster starts, so the
+// notice for a blocked database ends by advising a restart of the browser.
 
 import { deleteDB, openDB, unwrap, wrap, type IDBPDatabase, type OpenDBCallbacks } from 'idb';
 

@@ -1,8 +1,7 @@
 // Makes lazy imports retryable. In the built page, every `import()` in every thread goes through `importPart`. If a
-// download fails, the import waits until the user clicks “Try again”, so callers need no error handling.
-// (architecture.md#when-a-part-fails) Each file is fetched first and then imported from the cache, so a server that
-// forbids caching sends it twice. If only the second download fails, a browser that remembers failed imports still needs
-// a reload.
+// download fails, the import waits until the user clicks “Try again”, so callers need no error handling. Each file is
+// fetched first and then imported from the cache, so a server that forbids caching sends it twice. If only the second
+// download fails, a browser that remembers failed imports still needs a reload.
 
 import { beginWork } from './pending-work.ts';
 

@@ -1,5 +1,6 @@
 // The interface through which a thread accesses the single-file build (Loom as one HTML file).
-// (architecture.md#the-single-file)
+//
+// The file holds the ordinary build as a zip, so it runs the same code as a server's copy.
 
 export type WorkerName = 'conductor' | 'node';
 

@@ -1,5 +1,5 @@
 // Waits a limited time for a new worker's first message. A browser may fail to start a worker without reporting an
-// error. The caller then does the work in its own thread, with the same results. (architecture.md#waiting-for-the-browser)
+// error. The caller then does the work in its own thread, with the same results.
 
 const TIMEOUT_SECONDS = 10;
 /** A shorter timeout, used once a worker has timed out. Nodes start one at a time, so full timeouts would add up. */

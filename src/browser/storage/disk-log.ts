@@ -2,6 +2,9 @@
 // called a group, which captures all disks at one instant. The cluster keeps running meanwhile, but the page sees nothing
 // that is not yet in the log. Later the writes go to the disks in bulk. A reload applies the log to the disks again,
 // which is harmless for writes that were already there. (determinism.md#disk-commits, #power-cuts)
+//
+// If the browser has no space left, time stops and the write is repeated until it fits. A node in its own worker has no
+// such log, and crashes instead.
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';

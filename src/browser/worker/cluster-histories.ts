@@ -1,4 +1,4 @@
-// Manages the open cluster's histories (architecture.md#changing-history). Every change of history takes these steps:
+// Manages the open cluster's histories. Every change of history takes these steps:
 //
 // 1. The new history is replayed in memory, from the last checkpoint that it shares with the old one.
 // 2. One transaction stores both histories, and marks the new one as the next generation.

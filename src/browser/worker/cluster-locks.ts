@@ -1,4 +1,8 @@
 // Acquires the locks that restrict a stored cluster to one tab, and keeps waiting if a lock's holder does not respond.
+//
+// A timeout proves only that the lock is slow to come. So the session's phase is then `waiting`, and the cluster opens
+// when the lock comes. Only an owner's answer leads to `elsewhere`. If the browser refuses locks when the page opens,
+// clusters run in memory.
 
 import { reportIfSlow, WHOLE_STORAGE } from '../protocol/database-requests.ts';
 import { claim, type LockClaim, type Locks } from '../storage/locks.ts';

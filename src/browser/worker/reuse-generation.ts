@@ -1,7 +1,10 @@
 // Switches history in place, by overwriting the current generation (the stored recording and its disks) with only the
-// rows that differ. (architecture.md#changing-history) Until the last step, the new history stays marked as the next
-// generation. If the tab closes before then, the next tab replays it into new databases (unfinished-move.ts). That
-// recovery works in every release, and does not need the half-written databases.
+// rows that differ. Until the last step, the new history stays marked as the next generation. If the tab closes before
+// then, the next tab replays it into new databases (unfinished-move.ts). That recovery works in every release, and does
+// not need the half-written databases.
+//
+// IndexedDB takes one request to write each row, so this is faster when the disks are large and at least half of their
+// rows stay.
 
 import type { WithStorage } from '../../lab/histories/history-storage.ts';
 import type { Conductor } from '../../sim/conductor.ts';

@@ -1,9 +1,9 @@
 // Saves a running cluster again after the browser has closed or deleted its databases. An in-memory replay rebuilds the
 // disks, which are saved as a new generation (a fresh set of databases). Pending calls and the journal are unaffected.
-// (architecture.md#losing-the-databases) Until that is done, nodes drop failed writes and calls get no response. If the
-// loss happens while opening another cluster or a file, or while starting over, the previous cluster is restored the same
-// way. Clearing a site's data also creates a new set of Web Locks that running threads cannot see, so the tab holds its
-// cluster's lock in a new worker. Until a reload, the tab may not notice if a node's worker dies silently.
+// Until that is done, nodes drop failed writes and calls get no response. If the loss happens while opening another
+// cluster or a file, or while starting over, the previous cluster is restored the same way. Clearing a site's data also
+// creates a new set of Web Locks that running threads cannot see, so the tab holds its cluster's lock in a new worker.
+// Until a reload, the tab may not notice if a node's worker dies silently.
 
 import { assert } from '../../base/assert.ts';
 import { nextGeneration, type ClusterEntry } from '../storage/cluster-list.ts';

@@ -1,5 +1,7 @@
 // One member's time as the leader of a PD group. The member boots a placement driver from the replicated state, turns the
 // driver's writes into Raft proposals, and discards the driver when it steps down. (PD: server/server.go campaignLeader)
+//
+// The leader checks its lease before every input, on a monotonic clock.
 
 import type { DiskImage, DiskOp } from '../disk.ts';
 import type { Micros, NodeId } from '../ids.ts';

@@ -1,5 +1,8 @@
 // An error and Suspense boundary for one part of the page. If the part fails to load or render, only its area shows an
 // error and a “Try again” button. While its code loads, it counts as pending work, which tests wait for.
+//
+// Mount a dialog only while it is open, and give its `Loading` an `onClose`, so that the user can dismiss a failure. If
+// the whole screen cannot go on, call `reportFailure`, which also offers to save the cluster.
 
 import { Component, Suspense, useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { retryDownloads, stall } from '../../browser/protocol/downloads.ts';

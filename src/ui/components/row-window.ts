@@ -1,4 +1,6 @@
 // Virtualizes a long list of equally tall rows with TanStack Virtual, so that only the rows in view are rendered.
+//
+// That library has timers of its own, which are the only ones in `ui` that do not come from ui/clock.
 
 import { elementScroll, useVirtualizer, type VirtualizerOptions } from '@tanstack/react-virtual';
 import { useRef } from 'react';

@@ -1,6 +1,9 @@
 // The router: holds the current route, and decides what the browser's URL and history hold. Each navigation to a screen
 // gets an id, `visit`, which lasts through changes within the screen and through overlays such as Help. History entries
 // store that id, so Back and Forward can restore the screen's state.
+//
+// Back and Forward resume a screen as it was, so whatever changes a cluster, such as following a link, happens only on
+// the first arrival. A screen without a cluster, such as the course or a puzzle, stops the time of the user's cluster.
 
 import { create } from 'zustand';
 import { equalPlain } from '../../base/plain.ts';

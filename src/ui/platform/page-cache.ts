@@ -11,7 +11,8 @@ export function endWhenCached(session: Session, end: () => void): void {
     // An in-memory cluster holds no lock, and would not survive the reload.
     if (!persisted || session.state().storage.kind === 'memory') return;
     end();
-    // If no worker could start, the cluster runs in this thread, and `end` does not stop its writes.
+    // If no worker could start, as with the single file in WebKitGTK, the cluster runs in this thread, and `end` does
+    // not stop its writes.
     abandonDatabases();
     addEventListener('pageshow', () => reloadPage(), { once: true });
   });

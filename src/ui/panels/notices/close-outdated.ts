@@ -1,5 +1,10 @@
 // Closes the notices that are no longer true. It watches the journal, the route and the cluster's state, so it works
 // whether the change came from a button, the console, `window.lab` or the passing of time.
+//
+// A notice without a `topic` leaves with the next notice or command, or with another history, cluster, lesson or
+// screen. If it has no button, it also leaves once time has moved: at once after a request such as `wait 2s`, and
+// otherwise after 8 seconds. `holds` ties it to its cause instead. A notice with a `topic` stays until it is closed, so
+// use one for whatever protects the user's work, as `offerUndo` does.
 
 import type { World } from '../../../projections/state/world.ts';
 import { isUserIssuable } from '../../../sim/command.ts';
