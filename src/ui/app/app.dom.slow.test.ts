@@ -61,8 +61,8 @@ test('Help follows links and search results, and goes back', async () => {
   const keyboard = place();
   expect(page.document.activeElement?.textContent).toBe('Keyboard');
 
-  await page.click(page.css('.help-page [data-place="exports.md"]'));
-  expect(page.texts('.help-contents [aria-current]')).toEqual(['Exports']);
+  await page.click(page.css('.help-page [data-place="file-formats.md#exports"]'));
+  expect(page.texts('.help-contents [aria-current]')).toEqual(['File formats']);
   await page.press('{Backspace}');
   expect(place()).toBe(keyboard);
   expect(page.css('.help-buttons button')).toHaveProperty('disabled', true);

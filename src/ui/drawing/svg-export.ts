@@ -1,5 +1,6 @@
 // Turns a part of the page into an SVG file that needs neither the page's style sheets nor a browser. Drawings are copied with
 // their computed styles, HTML becomes rectangles and text, and a canvas becomes an embedded image.
+// The file includes its fonts, but no controls, shadows or gradients.
 // Untranslated file: it writes selectors and CSS.
 
 import { unbreakablePieces } from '../../language/line-breaks.ts';
