@@ -1,5 +1,13 @@
 // Checks the playground against TiKV's Go client: protobuf field numbers, the Go program and script in playground.md, and
 // stale reads. It requires Go, and is run by `.ci/run`.
+//
+// client-go's own `integration_tests` are run only by hand, with `-with-tikv` and a new playground for each suite. At
+// b75f6efa, 125 of them use a real cluster: 92 pass, 6 skip themselves and 27 fail.
+// - 24 test what Loom refuses: pipelined transactions (10), shared locks (8), `need_commit_ts` (3), a time to live, a
+//   new keyspace, and a write to etcd.
+// - Two expect S1 to lead, and pass with `--stores 1`. One gives a prewrite 5 µs to be answered.
+// `TestLockTTL` sometimes fails, because its 4 MiB split the Region and it does not retry a Region error.
+// `TestResolveLocksForRead` passes, but commits a secondary key first, which breaks inv:M4.
 
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';

@@ -133,6 +133,7 @@ export async function openSceneSession(
 /**
  * Under a driver such as Playwright's, Firefox can block a worker forever while it starts another worker. No timeout can
  * end that, because its timer would run on the blocked thread. So the nodes get no workers of their own there.
+ * To try this in Firefox ESR 153, use Playwright 1.59 and its `moz-firefox` channel. 1.65 cannot open a page in it.
  */
 const defaultHost = (): OpenRequest['host'] =>
   'webdriver' in navigator &&

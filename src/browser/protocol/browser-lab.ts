@@ -33,7 +33,10 @@ export interface BrowserLab extends PageLab {
    * other command starts a new history.
    */
   follow(recording: unknown): Promise<ImportAnswer>;
-  /** Cancels all pending conditions. */
+  /**
+   * Ends all pending waits and client calls. If only durations such as `wait 5s` are pending, time first runs to the
+   * end of the earliest.
+   */
   cancel(): Promise<void>;
   /** The nodes, and which of them run in their own workers. */
   hosts(): Promise<readonly NodePlace[]>;

@@ -61,7 +61,11 @@ export const STARTING: EngineState = {
   playground: null,
 };
 
-/** Whether the browser is rejecting all writes, usually because storage is full. Time cannot advance until that changes. */
+/**
+ * Whether the browser is rejecting all writes, usually because storage is full. Time cannot advance until that changes,
+ * so a program's `run`, `until` and client calls stay pending. Its reads, such as `hash` and `export`, are answered
+ * from memory, and may include events that a reload would lose.
+ */
 export const isStorageRefusing = ({ notices }: EngineState): boolean =>
   notices.some(({ kind }) => kind === 'nothing-stored');
 

@@ -194,6 +194,11 @@ function operators(world: World, call: HttpCall): string {
   return operatorsJson(world, kinds.length === 0 ? [null] : kinds);
 }
 
+/**
+ * No transaction can still commit at or before this timestamp. Each store reports its lowest safe-ts, so an open lock,
+ * a lagging replica or an unavailable Region holds it back. The cluster's value never falls, but as in PD, one store's
+ * can when it gains a replica.
+ */
 function minResolvedTs({ pd, settings }: World, call: HttpCall): string {
   const scope = call.query.get('scope') ?? '';
   const storeIds = scope === '' || scope === 'cluster' ? null : scope.split(',').map(idOf);

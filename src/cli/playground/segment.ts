@@ -120,6 +120,8 @@ async function startStores({ conductor, journal }: ClusterLab): Promise<void> {
 /**
  * Starts the next recording segment. Every node restarts from its disk, and the old leaders campaign first. This is
  * fast-forwarded while requests wait, so clients see no election. The old segment loses its disks and must not run again.
+ * A PD group elects its leader again. The followers lose their safe-ts, so stale reads fall back to the leader for
+ * about two rounds of resolved-ts.
  */
 export async function nextSegment(
   segment: PlaygroundSegment,

@@ -1,4 +1,5 @@
-// Ties virtual time to the wall clock, so that a program's timeouts and timestamps match real time.
+// Ties virtual time to the wall clock, so that a program's timeouts and timestamps match real time. PD's timestamps
+// still lag it by up to 50 ms, and lead it briefly after a new segment begins, because that restart is fast-forwarded.
 
 import type { Micros } from '../../tikv/ids.ts';
 

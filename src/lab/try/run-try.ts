@@ -1,6 +1,7 @@
 // Executes the `try` command, which runs a one-click action such as a write or a transfer. Preparing the cluster for the
 // action can fail in many ways, so it is first dry-run on a copy. Runs are deterministic, so success on the copy
-// guarantees success on the real cluster, and a failure changes nothing.
+// guarantees success on the real cluster, and a failure changes nothing. The preparation runs in one piece, so it can
+// take time past the end of a wait that a program has pending.
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
