@@ -94,7 +94,7 @@ const ANOMALIES: Record<string, (player: SchedulePlayer) => boolean> = {
 test(
   'exactly the breaking orders cause the puzzle’s anomaly, and random clicks find them as rarely as the manual says',
   async () => {
-    const manual = readFileSync(join(import.meta.dirname, '../manual/puzzles.md'), 'utf8');
+    const manual = readFileSync(join(import.meta.dirname, '../manual/schedules.md'), 'utf8');
     const chances: number[] = [];
     for (const puzzle of PUZZLES) {
       const sums = { all: 0, broken: 0 };
