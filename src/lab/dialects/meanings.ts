@@ -21,7 +21,9 @@ export interface Meanings {
   readonly countsClients: boolean;
   /**
    * Whether a schedule means what a textbook means: where missing commits go, which names are one key, what keys start
-   * at, how exactly it computes, and what a shared lock does. The edition decides this in a lesson too.
+   * at, how exactly it computes, and what a shared lock does. The edition decides this in a lesson too. Without it,
+   * missing commits come at the end, every name is its own key, keys start at 0, all results are rounded to 12 digits,
+   * and a shared lock is an exclusive one.
    */
   readonly textbookSchedules: boolean;
 }

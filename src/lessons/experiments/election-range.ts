@@ -1,4 +1,6 @@
 // Reproduces Figure 16 of the Raft paper: five servers, no pre-vote, a heartbeat every 75 ms and a 15 ms broadcast time.
+// The curves match the paper's only in shape, because the latencies and the timer rule differ.
+// (differences.md#the-timer-rule)
 
 export const electionRange = {
   format: 'loom-experiment/1',

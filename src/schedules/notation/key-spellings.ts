@@ -1,5 +1,5 @@
 // Finds the names in a schedule that mean one key: `X` and `x`, or the versions `x0` and `x1`.
-// (transactions.md#details-of-the-notation)
+// (schedules.md#pasting-from-a-textbook)
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import { isChange, keysOf, type Schedule, type ScheduleStep } from './schedule.ts';

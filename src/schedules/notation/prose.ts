@@ -1,5 +1,5 @@
 // Finds the sentences around a pasted schedule, such as an exercise's question, so that the reader can skip them. Text
-// that might be a mistyped step is left for the reader to refuse. (transactions.md#details-of-the-notation)
+// that might be a mistyped step is left for the reader to refuse. (schedules.md#pasting-from-a-textbook)
 // Untranslated file: it holds only patterns.
 
 import type { SourceSpan } from '../../base/expression.ts';

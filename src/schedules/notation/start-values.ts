@@ -1,5 +1,5 @@
 // Chooses start values that cannot hide an anomaly. The verdict compares values, so it misses a write that changes
-// nothing, as `A := A * 2` does while A is 0. (transactions.md#details-of-the-notation)
+// nothing, as `A := A * 2` does while A is 0. (schedules.md#notation)
 
 import { bytesOf, isInRange, type Bytes } from '../../base/bytes.ts';
 import { isTrue } from '../../base/expression-interpreter.ts';

@@ -102,6 +102,7 @@ export function parseOver(
 
 type Evaluation = { readonly ok: true; readonly value: Value } | { readonly ok: false };
 
+/** Floating point loses digits above 2^53, so a computation with such a number gets no value instead of a wrong one. */
 const isTooLarge = (number: number): boolean => Math.abs(number) > Number.MAX_SAFE_INTEGER;
 
 /** A whole number that is too large for floating point is returned as its digits. */

@@ -1,5 +1,6 @@
 // Runs a schedule's steps on a cluster, one at a time. A step that waits for a lock blocks only its own transaction, and
-// a transaction that fails is rolled back without a retry. (transactions.md#how-a-schedule-runs)
+// a transaction that fails is rolled back without a retry. A wait never times out, and a deadlock's victim is the step
+// that closes the cycle.
 
 import { assert, must } from '../../base/assert.ts';
 import { isInRange, type Bytes } from '../../base/bytes.ts';

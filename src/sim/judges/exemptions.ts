@@ -1,6 +1,9 @@
 // Exempts transactions that the invariant checks cannot verify: those from an earlier run, and those torn (partly lost)
 // by unsafe recovery or UnsafeDestroyRange. Lost locks and versions are forgotten as if they had never been written, but
 // everything that survived must still be there.
+//
+// Two leftovers of an unsafe recovery are expected. A replica whose removal the survivor missed may come back as an
+// empty learner. A client that remembers a lost commit may try to resolve its lock until that client is restarted.
 
 import type { BytesRange } from '../../base/bytes.ts';
 import { deleteKey, keysInRange } from '../../base/key-ranges.ts';

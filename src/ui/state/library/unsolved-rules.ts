@@ -1,4 +1,5 @@
 // Tracks which rules the student still has to write, so that the page does not show TiKV's code for them.
+// This prevents spoilers, not cheating: another browser still shows the code.
 
 import { create } from 'zustand';
 import { builtInExercises } from '../../../exercises/catalog.ts';
