@@ -19,7 +19,7 @@ const figure = <Name extends string>(name: Name, entry: () => ViewMenuEntry) =>
     family: 'figure',
     namedIn: 'lessons',
     address: name,
-    manual: `figures.md#${name}`,
+    manual: `views.md#${name}`,
     entry,
   }) as const;
 
