@@ -25,7 +25,9 @@ export interface Traffic {
   readonly lastRequests: RequestsLoad['kind'] | null;
 }
 
+/** The timeline's curves reach back over an hour of load. */
 export const SECONDS_KEPT = 3600;
+/** The stores' own counts reach back a minute. */
 export const RECENT_KEPT = 60;
 
 /** One second's counts for the workloads' reads, writes and transfers. An operation is counted in the second in which it ends. */

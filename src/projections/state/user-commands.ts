@@ -30,4 +30,5 @@ export interface UserCommands {
   readonly list: readonly UserCommand[];
 }
 
+/** The story shows the user's requests only while they are among this many newest commands. */
 export const COMMANDS_KEPT = 50;

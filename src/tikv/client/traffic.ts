@@ -82,7 +82,7 @@ const inFlightCount = (region: Region | null, { regionOf, unanswered }: TrafficC
 
 /**
  * Returns how many requests a Region may have in flight. The limit grows with the Region's share of the keys, so that a
- * split does not multiply the total.
+ * split does not multiply the total. Each Region has its own limit, so that one without a leader holds up no other.
  */
 export function limitOf(region: Region | null, keys: TrafficOptions['keys']): number {
   if (region === null || keys !== 'all') return UNANSWERED_MAX;

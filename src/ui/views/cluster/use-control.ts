@@ -14,6 +14,7 @@ export function useControl({ canSteer, offersRequests }: PictureOptions): Layout
   );
 }
 
+/** A picture that does not offer Requests, as in a challenge, gets the control once Requests or traffic have run. */
 function controlOf(world: World, offersRequests: boolean): LayoutSpace['control'] {
   const { lastLoad, lastRequests } = world.traffic;
   if (trafficLoad(world) !== null) return 'traffic';

@@ -61,6 +61,7 @@ export interface ElectionFacts {
   readonly highlight: readonly string[];
 }
 
+/** The figure shows at most this many rounds of the newest change of leader. */
 const MAX_ROUNDS = 8;
 /** The figure begins `LEAD_IN` before a leader was lost, and ends `TAIL` after the last change. */
 const LEAD_IN: Micros = 300_000;

@@ -101,6 +101,7 @@ function momentsOf(run: FigureRun, region: RegionId) {
       case 'raft/timeout-set': {
         const { randomizedElectionTimeout: ticks, electionElapsed: elapsed } = event;
         const phase = firstTicks.get(id.node) ?? world.nodes[id.node]?.tickAt ?? at;
+        // A timer fires on one of the store's ticks, so its bar can be up to a tick shorter than its timeout.
         const deadline =
           phase + (Math.floor((at - phase) / tick) + Math.max(1, ticks - elapsed)) * tick;
         momentAt(id.node, at).timer = { length: ticks * tick, deadline, isReset: elapsed === 0 };

@@ -50,6 +50,7 @@ interface EpochSpan {
 
 /** A cluster with up to this many ranges is drawn in full. */
 const FEW_RANGES = 3;
+/** The figure has room for this many ranges. It does not draw the replicas that PD moves before a merge. */
 const MAX_RANGES = 5;
 const MAX_ROWS = 7;
 

@@ -83,6 +83,7 @@ export interface AttemptRound {
   readonly keys: readonly KeyLane[];
 }
 
+/** A round has room for only this many attempts, and for `KEYS_SHOWN` keys. */
 const ATTEMPTS_SHOWN = 8;
 const KEYS_SHOWN = 3;
 const CLIENTS_SHOWN = { least: 2, most: 4 } as const;

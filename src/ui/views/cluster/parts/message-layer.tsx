@@ -28,6 +28,7 @@ import { Pill } from './pill.tsx';
 import { Ticks } from './ticks.tsx';
 import { isBackground } from '../../../../projections/topics/network/message-kind.ts';
 
+/** The picture draws at most this many messages at a time, and prefers those that `rankOf` puts first. */
 const DRAWN_MAX = 40;
 const NOTHING = { key: '', flights: [] as readonly Flight[] };
 
