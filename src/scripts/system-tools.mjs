@@ -19,6 +19,9 @@ const succeeds = (command, ...args) => spawnSync(command, args).status === 0;
 export const hasChineseFont = () =>
   process.platform !== 'linux' || succeeds('fc-list', '--quiet', ':lang=zh-cn');
 
+/** TiKV's Python client has no build for a later Python. */
+export const CLIENT_PYTHON = 'python3.11';
+
 /** @satisfies {Record<string, Tool>} */
 export const TOOLS = {
   chromium: {
@@ -42,9 +45,9 @@ export const TOOLS = {
   ffmpeg: { title: 'ffmpeg', isThere: () => succeeds('ffmpeg', '-version'), packages: ['ffmpeg'] },
   go: { title: 'Go', isThere: () => succeeds('go', 'version'), packages: ['golang-go'] },
   python: {
-    title: 'Python',
-    isThere: () => succeeds('python3', '-c', 'import ensurepip'),
-    packages: ['python3-venv'],
+    title: 'Python 3.11',
+    isThere: () => succeeds(CLIENT_PYTHON, '-c', 'import ensurepip'),
+    packages: [`${CLIENT_PYTHON}-venv`],
   },
 };
 

@@ -20,6 +20,7 @@ import { findChromium } from '../package/find-chromium.mjs';
 import { serveFolder } from '../package/server.ts';
 import { root } from '../scripts/project.mjs';
 import { filesUnder } from '../scripts/listing.mjs';
+import { CLIENT_PYTHON } from '../scripts/system-tools.mjs';
 import { check, reportChecks } from './checks.ts';
 import { isWholeMatrix, sampled } from './harness/whole-matrix.ts';
 import { examplesOf, type Example } from './manual.ts';
@@ -191,7 +192,7 @@ function checkContents(): void {
 
 /** Runs the Python example from playground.md against the installed package. */
 async function checkPlayground(): Promise<void> {
-  sh('python3 -m venv python && python/bin/pip install --quiet tikv-client==0.0.4');
+  sh(`${CLIENT_PYTHON} -m venv python && python/bin/pip install --quiet tikv-client==0.0.4`);
   const loom = [inFolder('node_modules/.bin/loom')];
   await withPlayground(loom, { cwd: folder }, (address, readyAfterMs) => {
     const program = exampleFile('first.py').replace(MANUAL_ADDRESS, address);

@@ -1,12 +1,13 @@
 // Runs an external test suite for TiKV's Python client, as part of `.ci/run`. A scan that misses keys is a known failure
 // if the recording shows that the client's own bug caused it. Any other failure fails the check.
 
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { runProgram, say } from '../cli/program.ts';
 import { readRecording } from '../lab/recording/recording-format.ts';
+import { CLIENT_PYTHON } from '../scripts/system-tools.mjs';
 import { parseTally, printTally, sum, withStatus } from '../scripts/tally.mjs';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
@@ -42,11 +43,16 @@ await runProgram('python-check RUNNER [SEED]', async ([runner = '', seed = '1'])
   const folder = mkdtempSync(join(tmpdir(), 'loom-python-'));
   // Name each recording after the shell's process id, which is unique because each playground gets its own shell.
   const PLAYGROUND = `npm run -s lab -- playground --seed ${seed} --save "${folder}/$$.json"`;
+  // The suite calls `python3`, so a virtual environment gives that name to the version that the client needs.
+  const python = mkdtempSync(join(tmpdir(), 'loom-venv-'));
+  execFileSync(CLIENT_PYTHON, ['-m', 'venv', '--without-pip', python]);
+  const PATH = join(python, 'bin') + delimiter + process.env['PATH'];
   const { stdout, status } = spawnSync(process.execPath, [runner, 'python'], {
-    env: { ...process.env, PLAYGROUND },
+    env: { ...process.env, PATH, PLAYGROUND },
     stdio: ['ignore', 'pipe', 'inherit'],
     encoding: 'utf8',
   });
+  rmSync(python, { recursive: true });
   const lines = stdout.trimEnd().split('\n');
   say(lines.join('\n'));
   let tally = withStatus(parseTally(lines.at(-1) ?? ''), status ?? 1);
