@@ -1,4 +1,4 @@
-// The sample lessons, rule exercise and script that each release stores, written as a teacher would write them.
+// The sample lessons, rule exercise and scripts that each release stores, written as a teacher would write them.
 
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 
@@ -182,4 +182,40 @@ load traffic 120/s for 2s --reads 50% --keys growing --path leader
 wait 1s
 kill {leader('r1')}
 wait 500ms
+`;
+
+/** A sample story. It uses every story line, lines that wait, and one that does not. */
+export const STORY = `edition ${NEWEST_EDITION}
+title A zone fails during a transfer
+seed 4
+set network.zones 3
+
+hide
+put ann 100
+put zoe 100
+split m
+tune region-size 40
+show
+say Ann and Zoe have 100 each.
+
+title The transfer
+view keys ann zoe
+begin
+put ann 70
+put zoe 130
+commit &
+wait until locks().length == 2
+point lock:ann leader
+say Both keys are locked.
+
+view auto
+kill zone=east
+settle
+expect key('ann').value + key('zoe').value == 200
+say No money is lost.
+
+restart all
+kill leader of zoe
+requests keys 2/s for 1s
+wait 2s
 `;

@@ -80,8 +80,10 @@ const OPENERS: Readonly<Record<string, Opener>> = {
     marks(assignmentIn(samples['puzzle-assignment.yaml']), text),
   'traffic-databases.json': (text, samples) => openTraffic(text, editionOf(samples)),
   'checkpoint-databases.json': openCheckpoint,
-  'script.txt': async (text) => ({
-    hash: JSON.parse(accepted(await recordingOfScript(text)).recording).hash,
+  'script.txt': openScript,
+  'story.txt': async (text) => ({
+    script: await openScript(text),
+    lesson: await openLesson(accepted(readSceneText(text)).scene),
   }),
   'demo.txt': openDemo,
   'scorm-state.txt': openScormState,
@@ -109,6 +111,10 @@ export async function openSamples(samples: Samples): Promise<Record<string, obje
 async function replayResult(recording: Recording): Promise<object> {
   const conductor = await replay(recording, { hosts: memoryHosts() });
   return { hash: conductor.hash(), marks: conductor.commands.map(({ mark }) => mark ?? null) };
+}
+
+async function openScript(text: string): Promise<object> {
+  return { hash: JSON.parse(accepted(await recordingOfScript(text)).recording).hash };
 }
 
 /**

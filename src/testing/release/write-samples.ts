@@ -30,7 +30,7 @@ import { assignmentWith, linkOf, Players } from '../fixtures/class.ts';
 import { CUSTOM_EXPERIMENT } from '../fixtures/custom-experiment.ts';
 import { CUSTOM_PUZZLE, puzzleWith } from '../fixtures/custom-puzzle.ts';
 import { firstVisit } from '../harness/drivers/new-user.ts';
-import { CHALLENGE_LESSON, EXERCISE, FIGURE_LESSON, LESSON, SCRIPT } from './authored.ts';
+import { CHALLENGE_LESSON, EXERCISE, FIGURE_LESSON, LESSON, SCRIPT, STORY } from './authored.ts';
 import { writeCheckpoint, writeDatabases, writeTraffic } from './stored-cluster.ts';
 import { writeDemo } from './stored-demo.ts';
 import { accepted, type Samples } from './testdata.ts';
@@ -102,6 +102,8 @@ export async function writeSamples(): Promise<Samples> {
     'puzzle-link.txt': puzzleFragment(puzzleWith()),
     ...(await puzzleHomeworkSamples()),
     'script.txt': SCRIPT,
+    'story.txt': STORY,
+    'story-link.txt': accepted(writeSceneLink(accepted(readSceneText(STORY)).scene)).fragment,
     'busy-recording.json': accepted(await recordingOfScript(SCRIPT)).recording,
     'plan-work.json': await planWork(),
   };
