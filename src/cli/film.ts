@@ -22,7 +22,6 @@ import { ExitError, orExit, readOptions, usageError } from './exit-error.ts';
 import { hasFfmpeg } from './ffmpeg.ts';
 import { checkFilmFiles, saveFilm, type FilmOutput, type FilmSize } from './film-files.ts';
 import { readLength, stretchTo, type FilmTimes } from './film-length.ts';
-import { film as fourActs } from './films/four-acts.film.mjs';
 import { film as killTheLeader } from './films/kill-the-leader.film.mjs';
 import { film as nothingIsLost } from './films/nothing-is-lost.film.mjs';
 import { say } from './program.ts';
@@ -32,7 +31,6 @@ import { sceneNamed } from './scenes.ts';
 type Script = (demo: Demo) => Promise<void>;
 
 const FILMS = new Map<string, Script>([
-  ['four-acts', fourActs],
   ['kill-the-leader', killTheLeader],
   ['nothing-is-lost', nothingIsLost],
 ]);

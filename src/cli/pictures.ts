@@ -1,17 +1,18 @@
 // `npm run pictures [-- NAME…]`: generates the manual's pictures and the README's animation. It needs a source checkout.
 
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { builtPage } from '../package/built-page.ts';
 import { Demo } from '../package/demo.ts';
 import { serveFolder } from '../package/server.ts';
 import { ExitError, usageError } from './exit-error.ts';
 import { hasFfmpeg, paletteFilter, runFfmpeg } from './ffmpeg.ts';
 import { launchChromium, makeFilm } from './film.ts';
+import { readmeScript } from './screenshots/readme-script.ts';
 import { SCREENSHOT_SCRIPTS } from './screenshots/scripts.ts';
 import type { ScreenshotScript } from './screenshots/setups.ts';
 import { say } from './program.ts';
 
-const ANIMATION = 'four-acts';
+const ANIMATION = 'lose-a-store';
 const NAMES = [...Object.keys(SCREENSHOT_SCRIPTS), ANIMATION];
 /** The folder for intermediate images, which Git ignores. */
 const DRAFTS = 'films';
@@ -61,6 +62,14 @@ async function takePictures(scripts: readonly [string, ScreenshotScript][]): Pro
   }
 }
 
+async function makeAnimation(): Promise<void> {
+  const script = `${DRAFTS}/${ANIMATION}.loom`;
+  writeFileSync(script, readmeScript(readFileSync('README.md', 'utf8')));
+  await makeFilm([script, '--length', '24s', '--gif', '--no-pictures']);
+  const smaller = `scale=${ANIMATION_WIDTH}:-1:flags=area,${paletteFilter('max_colors=64')}`;
+  ffmpeg('-i', `${DRAFTS}/${ANIMATION}.gif`, '-vf', smaller, `public/${ANIMATION}.gif`);
+}
+
 export async function makePictures(args: string[]): Promise<void> {
   const names = args.length > 0 ? args : NAMES;
   const unknown = names.find((name) => !NAMES.includes(name));
@@ -69,8 +78,5 @@ export async function makePictures(args: string[]): Promise<void> {
   if (!hasFfmpeg()) throw new ExitError(1, 'The pictures need ffmpeg. Install it.');
   mkdirSync(DRAFTS, { recursive: true });
   await takePictures(Object.entries(SCREENSHOT_SCRIPTS).filter(([name]) => names.includes(name)));
-  if (!names.includes(ANIMATION)) return;
-  await makeFilm([ANIMATION, '--gif', '--no-pictures']);
-  const smaller = `scale=${ANIMATION_WIDTH}:-1:flags=area,${paletteFilter('max_colors=64')}`;
-  ffmpeg('-i', `${DRAFTS}/${ANIMATION}.gif`, '-vf', smaller, `public/${ANIMATION}.gif`);
+  if (names.includes(ANIMATION)) await makeAnimation();
 }
