@@ -1,5 +1,5 @@
 // Compares a teacher's saved assignments with the revisions of the built-in teaching plans.
-// (teaching.md#revisions-of-a-plan)
+// (teaching.md#plans)
 
 import { revisionNumber, type Assignment, type Task } from '../grading/assignment.ts';
 import { plannedRevisions } from './schedule.ts';
