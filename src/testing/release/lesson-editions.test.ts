@@ -14,11 +14,14 @@ test('every built-in scene runs in the newest edition', () => {
   expect(older.map(({ id }) => id)).toEqual([]);
 });
 
-test('the manual’s example lessons, which the editor uses as templates, specify the newest edition', () => {
-  const guide = readFileSync(new URL('../../manual/writing-lessons.md', import.meta.url), 'utf8');
-  const examples = guide.match(/^format: loom\/2$/gm)!;
-  expect(guide.match(/^edition: .*/gm)).toEqual(examples.map(() => `edition: ${NEWEST_EDITION}`));
-});
+test.each(['writing-lessons.md', 'lesson-fields.md'])(
+  'the example lessons in %s, which authors copy, specify the newest edition',
+  (page) => {
+    const guide = readFileSync(new URL(`../../manual/${page}`, import.meta.url), 'utf8');
+    const examples = guide.match(/^format: loom\/2$/gm)!;
+    expect(guide.match(/^edition: .*/gm)).toEqual(examples.map(() => `edition: ${NEWEST_EDITION}`));
+  },
+);
 
 test('a link preserves its lesson’s edition, and does not add one if the lesson has none', () => {
   expect(accepted(readSceneLink(customLessonLink({ edition: 3 }))).scene.edition).toBe(3);
