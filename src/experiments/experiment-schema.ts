@@ -1,4 +1,4 @@
-// The schema of a `loom-experiment/1` file, with its shorthand forms and defaults. (experiments.md#the-file)
+// The schema of a `loom-experiment/1` file, with its shorthand forms and defaults. (experiments.md#the-experiment-file)
 
 import * as v from 'valibot';
 import { integer } from '../lab/commands/atoms.ts';

@@ -1,5 +1,5 @@
 // Defines the types of a parsed `loom-experiment/1` file. An experiment runs one script at many points (combinations of
-// parameter values), with many seeds at each, and measures every run. (experiments.md#the-file)
+// parameter values), with many seeds at each, and measures every run. (experiments.md#the-experiment-file)
 
 export type VariedValue = number | string | boolean;
 

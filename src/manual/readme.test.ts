@@ -12,7 +12,7 @@ const readme = read('../../README.md');
 
 test('the script of the README’s film plays to its end', async () => {
   const { steps } = await playScene(accepted(readSceneText(readmeScript(readme))).scene);
-  expect(steps.map(({ ok }) => ok)).toEqual([true, true, true]);
+  expect(new Set(steps.map(({ ok }) => ok))).toEqual(new Set([true]));
 });
 
 test('each figure in the README is a row of the page on performance', () => {

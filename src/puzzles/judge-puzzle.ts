@@ -1,5 +1,5 @@
 // Grades a puzzle answer by running it, and searches for an answer to prove that a puzzle is solvable.
-// (puzzles.md#what-counts-as-a-fix)
+// (schedules.md#what-counts-as-a-fix)
 
 import * as v from 'valibot';
 import { must } from '../base/assert.ts';

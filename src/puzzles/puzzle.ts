@@ -1,5 +1,5 @@
 // Defines a puzzle (a transaction schedule to break and then fix, with its allowed changes) and a student's answer.
-// (puzzles.md)
+// (schedules.md#puzzles)
 
 import * as v from 'valibot';
 import type { LocalizedText } from '../language/authored.ts';

@@ -1,4 +1,4 @@
-// Reads and writes `loom-puzzle/1` files. They contain no solution, because Loom searches for one. (puzzles.md#the-file)
+// Reads and writes `loom-puzzle/1` files. They contain no solution, because Loom searches for one. (schedules.md#the-puzzle-file)
 
 import * as v from 'valibot';
 import { stringify } from 'yaml';

@@ -1,4 +1,4 @@
-// Resolves the transaction schedule of a lesson's step into a run plan. (writing-lessons.md#schedules)
+// Resolves the transaction schedule of a lesson's step into a run plan. (lesson-fields.md#fields-of-a-schedule)
 
 import { exampleNamed } from '../schedules/examples.ts';
 import { planFrom } from '../schedules/schedule-link.ts';

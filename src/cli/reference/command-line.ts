@@ -6,15 +6,15 @@ import { code, codes, table, type ManualParts } from './markup.ts';
 /** Subcommands not listed here have their own section in command-line.md. */
 const EXPLAINED_IN: Readonly<Record<string, string>> = {
   playground: 'playground.md',
-  scene: 'writing-lessons.md#try-it',
-  check: 'writing-lessons.md#try-it',
+  scene: 'writing-lessons.md#check-a-lesson',
+  check: 'writing-lessons.md#check-a-lesson',
   assign: 'homework.md#the-assignments-file',
   scorm: 'homework.md#inside-a-learning-platform',
   grade: 'grading.md',
   rule: 'rules.md#on-the-command-line',
   experiment: 'experiments.md',
-  odds: 'odds.md',
-  shrink: 'storms.md#shrink-a-run-of-your-own',
+  odds: 'why.md#when-was-it-decided',
+  shrink: 'experiments.md#shrink-a-run-of-your-own',
   film: 'demos.md',
 };
 

@@ -1,6 +1,6 @@
 // Manages a cluster's histories (alternative timelines). One is live, and the rest are stored. A switch replays a
 // separate copy of the cluster to the target, stores both histories in one transaction, and only then makes the copy
-// live, so a failed switch changes nothing. (histories.md)
+// live, so a failed switch changes nothing. (why.md#histories)
 
 import { must } from '../../base/assert.ts';
 import { equalPlain } from '../../base/plain.ts';

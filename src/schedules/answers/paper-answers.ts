@@ -1,5 +1,5 @@
 // Answers a textbook's questions about a schedule as written, each with the steps that decide it.
-// (transactions.md#the-answers-on-paper)
+// (schedules.md#the-answers-on-paper)
 
 import { paragraph, t } from '../../language/translate.ts';
 import { listed, series, shown } from '../../projections/state/format.ts';

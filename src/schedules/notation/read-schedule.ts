@@ -1,5 +1,5 @@
 // Reads a transaction schedule's text, as people type or paste it. Never throws on invalid input.
-// (transactions.md#notation)
+// (schedules.md#notation)
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import type { SourceSpan } from '../../base/expression.ts';

@@ -1,5 +1,5 @@
 // Defines a schedule (an interleaving of transaction steps, such as `r1(x) w2(x) c1 c2`) and its limits.
-// (transactions.md#notation)
+// (schedules.md#notation)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { meaningsOfEdition } from '../../lab/dialects/meanings.ts';

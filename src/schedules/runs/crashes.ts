@@ -1,5 +1,5 @@
 // Plays a schedule up to one transaction's commit, kills a node in the middle of it, and reads what is left.
-// (transactions.md#every-crash)
+// (schedules.md#every-crash)
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';

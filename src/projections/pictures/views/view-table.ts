@@ -197,7 +197,7 @@ export const VIEWS = {
   },
   schedule: {
     namedIn: 'lessons',
-    manual: 'transactions.md#schedules',
+    manual: 'schedules.md#run-a-schedule',
     about: () => t('the step’s `schedule`'),
   },
   map: {

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readPage } from './markdown.ts';
-import { movedPlaces } from './moved.ts';
+import { currentPlace, movedPlaces } from './moved.ts';
 import { allPages, groups } from './pages.ts';
 import { titles } from './titles.ts';
 import { translatedPages } from './translated-pages.ts';
@@ -70,6 +70,16 @@ test('a section that has moved is gone from its old place, and is at its new one
   ]);
   const wrong = movedPlaces().filter(([from, to]) => places.includes(from) || !places.includes(to));
   expect(wrong).toEqual([]);
+});
+
+test('a link into a page that was joined with another leads to its section, or else to what became of the page', () => {
+  const saved = ['histories.md', 'histories.md#undo', 'histories.md#cut-long-ago', 'why.md#undo'];
+  expect(saved.map(currentPlace)).toEqual([
+    'why.md#histories',
+    'why.md#undo',
+    'why.md#histories',
+    'why.md#undo',
+  ]);
 });
 
 test('a translated page has the English anchors, and its links lead to them', () => {

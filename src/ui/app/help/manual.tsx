@@ -205,7 +205,7 @@ const offlineWords = () => ({
   always: t('Every lesson works without a network, also when you load the page again.'),
 });
 
-const CORRECTING = 'messages.md#correcting-a-translation';
+const CORRECTING = 'architecture.md#correcting-a-translation';
 
 const linkToCorrecting = (words: ReactNode): ReactNode => (
   <a href={`#/${CORRECTING}`} data-place={CORRECTING}>

@@ -4,7 +4,7 @@
 import { create } from 'zustand';
 
 export interface ManualPosition {
-  /** A page and an optional anchor, such as `why.md#limits`. Empty until Help first opens. */
+  /** A page and an optional anchor, such as `why.md#ask-about-anything-else`. Empty until Help first opens. */
   readonly place: string;
   /** The scroll position when the user left the page, or null to scroll to the anchor. */
   readonly scrollTop: number | null;

@@ -33,7 +33,7 @@ const viewPlace = (view: ViewName | null): string =>
   view === null ? 'workbench.md' : viewRowOf(view).manual;
 
 export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: HelpContext): string {
-  if (route.whatIf !== undefined) return 'what-if.md';
+  if (route.whatIf !== undefined) return 'why.md#what-if';
   if (route.why !== undefined || isWhyOpen) return 'why.md';
   if (route.present === true && scene !== 'challenge') return 'teaching.md#presenting';
   switch (route.screen) {
@@ -70,11 +70,11 @@ export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: HelpCo
     case 'run':
       return TEACHERS['hand-ins'];
     case 'schedule':
-      return 'transactions.md#schedules';
+      return 'schedules.md';
     case 'puzzle':
-      return 'puzzles.md';
+      return 'schedules.md#puzzles';
     case 'odds':
-      return 'odds.md';
+      return 'why.md#when-was-it-decided';
     case 'work':
       return TEACHERS.gradebook;
   }

@@ -89,5 +89,7 @@ test.each(['租约', '什么是租约', 'lease'])(
 
 test('an English page of the manual is listed under its Chinese title', () => {
   const found = searchManual('实验').map(({ item }) => item);
-  expect(found.find(({ place }) => place === 'experiments.md#experiments')?.title).toBe('实验');
+  expect(found.find(({ place }) => place.startsWith('experiments.md'))?.title).toBe(
+    '实验与故障风暴',
+  );
 });

@@ -1,5 +1,5 @@
 // The “Find the harm” dialog. The user picks a rule to break, and Loom searches random fault runs (storms) for a short
-// reproduction of the resulting failure. (storms.md#find-the-harm-of-a-rule)
+// reproduction of the resulting failure. (experiments.md#find-the-harm-of-a-rule)
 
 import { useEffect, useId, useRef, useState } from 'react';
 import {

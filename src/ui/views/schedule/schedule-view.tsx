@@ -1,5 +1,5 @@
 // Renders a lesson step's transaction schedule: its table, plus either buttons for choosing which transaction runs next
-// or a grid of other runs. (writing-lessons.md#schedules)
+// or a grid of other runs. (lesson-fields.md#fields-of-a-schedule)
 
 import { useEffect, useMemo, useState, type ComponentProps, type ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
