@@ -16,6 +16,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import MarkdownIt from 'markdown-it';
 import { chromium } from 'playwright';
+import { readmeScript } from '../cli/screenshots/readme-script.ts';
 import { findChromium } from '../package/find-chromium.mjs';
 import { serveFolder } from '../package/server.ts';
 import { root } from '../scripts/project.mjs';
@@ -203,12 +204,13 @@ async function checkPlayground(): Promise<void> {
   });
 }
 
-/** Films the schedule from demos.md with the package installed in `place`. */
-async function checkScheduleFilm(source: string, place: string): Promise<void> {
-  await check(`a film of a schedule, from ${source}`, () => {
-    sh(`cd ${place} && npx loom film lost-update.film.mjs --pace 4`);
-    assert.match(read(`${place}/films/lost-update.vtt`), /T2 fails, so nothing is lost/);
-    assert(existsSync(inFolder(place, 'films/lost-update-pictures/00001.jpg')));
+/** Films the README's script with the package installed in `place`. */
+async function checkScriptFilm(source: string, place: string): Promise<void> {
+  await check(`a film of the README’s script, from ${source}`, () => {
+    writeFileSync(inFolder(place, 'story.loom'), readmeScript(read(`${INSTALLED}/README.md`)));
+    sh(`cd ${place} && npx loom film story.loom --pace 4`);
+    assert.match(read(`${place}/films/story.vtt`), /the writes go on/);
+    assert(existsSync(inFolder(place, 'films/story.mp4')));
   });
 }
 
@@ -218,7 +220,11 @@ async function checkDemos(): Promise<void> {
     assert.match(read('films/transfer.vtt'), /Both keys are locked/);
     assert(existsSync(inFolder('films/transfer-pictures/00001.jpg')));
   });
-  await checkScheduleFilm('the tarball', '.');
+  await check('a film of a schedule', () => {
+    sh('npx loom film lost-update.film.mjs --pace 4');
+    assert.match(read('films/lost-update.vtt'), /T2 fails, so nothing is lost/);
+  });
+  await checkScriptFilm('the tarball', '.');
   sh(`npm install @playwright/test@${pinned.playwright} @types/node@${pinned['@types/node']}`);
   await checkTypes('failover.spec.ts elect.spec.ts *.film.mjs', '--types node');
   await check('a demo in an ES module project with @playwright/test', () =>
@@ -280,8 +286,7 @@ try {
   if (isWholeMatrix) {
     await check('a git URL installs', installFromGit);
     await checkEntryPoints('a git URL', 'from-git');
-    sh('cp lost-update.film.mjs from-git');
-    await checkScheduleFilm('a git URL', 'from-git');
+    await checkScriptFilm('a git URL', 'from-git');
   }
 } finally {
   rmSync(folder, { recursive: true, force: true });
