@@ -38,7 +38,10 @@ export const languagesOf = (texts: readonly LocalizedText[]): string[] => [
 /** Maps the ID of a customized copy (`my-ID` or `my-ID-older-1`) to the built-in ID, whose translations it shares. */
 const originalId = (id: string): string => /^my-(.+?)(?:-older-\d+)?$/.exec(id)?.[1] ?? id;
 
-/** Like `inLanguage`, but falls back to Loom's translation if the text is built in and the author gave none. */
+/**
+ * Like `inLanguage`, but falls back to Loom's translation if the text is built in and the author gave none. That is
+ * found by the English text, so rewording a built-in text leaves it untranslated in the copies that users have.
+ */
 export function ownedText(
   kind: 'scene' | 'experiment' | 'puzzle',
   id: string,

@@ -1,5 +1,7 @@
 // Tracks how long an operation has spent backing off, and fails it when that reaches the limit. Every retry goes
 // through here, so no retry loop can run forever. (client-go: config/retry/backoff.go Backoffer)
+//
+// Time spent waiting for answers does not count, so an operation whose requests time out can take minutes to give up.
 
 import { assert } from '../../base/assert.ts';
 import type { Broken } from '../rules/rule.ts';
