@@ -146,6 +146,7 @@ export class PlaygroundCluster {
     return this.#isPaused;
   }
 
+  /** Time resumes where it stopped, so after a pause PD’s timestamps stay behind the time of day. */
   setPaused(paused: boolean): void {
     if (this.#isPaused && !paused) this.#clock = new WallClock(this.now);
     this.#isPaused = paused;

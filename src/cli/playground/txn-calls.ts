@@ -233,6 +233,7 @@ export const TXN_CALLS: Readonly<Record<string, RpcMethod>> = {
     await sendTxn(call, req, { type: 'gc', safePoint, keys: null, scanKey: null });
     return {};
   }),
+  // Unlike in TiKV, a bound of the range may be empty.
   UnsafeDestroyRange: method('UnsafeDestroyRange', async (req, call) => {
     await sendTxn(call, req, { type: 'unsafe-destroy-range', ...checkedRange(req) });
     return {};

@@ -1,5 +1,8 @@
 // Benchmarks the Traffic view with six stores: speed and responsiveness at the highest rate, then memory, reloading and
 // rewinding after minutes of traffic. It is also the yardstick for Requests.
+//
+// The figures in performance.md are measured with LOOM_TRAFFIC_SPEED=max for `traffic`, and with
+// LOOM_TRAFFIC_SECONDS=20 for `requests`.
 
 import type { Browser, Page } from 'playwright';
 import { assert } from '../../base/assert.ts';
@@ -159,6 +162,10 @@ function timeNextClick(controls: Element): { readonly ms: Promise<number> } {
   return { ms: time() };
 }
 
+/**
+ * Reloading and going back both read every row of every disk, so they take longest with growing keys. To see the part
+ * that does not depend on the data, set LOOM_TRAFFIC_MINUTES=0.01.
+ */
 async function afterMinutes(browser: Browser, keys: string): Promise<Measurement[]> {
   const page = await openSixStorePage(browser, `100/s --keys ${keys}`);
   await run(page, `speed ${SPEED}`);

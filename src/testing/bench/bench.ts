@@ -80,6 +80,8 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
              LOOM_REGIONS_MINUTES (0) more, and clicks, in the same turns
   traffic    Traffic on six stores, once: speed and controls at 200 a second for LOOM_TRAFFIC_SECONDS (30); then memory, a reload
              and going back after LOOM_TRAFFIC_MINUTES (10) at LOOM_TRAFFIC_SPEED (1s), for each of LOOM_TRAFFIC_KEYS (all,growing,one)
+  requests   the processor time of each choice of Requests at five a second, at real speed and at 1/4, in turns with
+             Traffic at 100 a second, for LOOM_TRAFFIC_SECONDS (30)
   steps      the Transactions tab: from a press to the frame that draws its result
   table      one frame of that tab after 200 and after 2,000 transactions; once
   schedules  a warm run of a schedule in Node; then the examples' squares, a moved step and 1,680 orders in Chromium

@@ -1,6 +1,7 @@
 // Counts the Regions that the cluster may soon have. PD's map alone is not enough, because a new Region appears there
 // only with its first heartbeat, and many splits can be under way at once. So PD also remembers each split that it gave
-// ids for, until the map shows its outcome. This is kept only in memory, like operators.
+// ids for, until the map shows its outcome. This is kept only in memory, like operators, so splits that
+// are under way when PD restarts or changes its leader can take a cluster past its limit of Regions.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { SECOND, type Micros, type RegionId } from '../ids.ts';
