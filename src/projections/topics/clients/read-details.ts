@@ -16,6 +16,7 @@ import { commitOfLock } from '../transactions/lock-commit.ts';
 import { txnOf } from '../transactions/transaction.ts';
 import { stepAround } from './step-requests.ts';
 
+/** A read of many keys is explained by only its most relevant ones, such as those for which it got an old value. */
 const KEYS_EXPLAINED = 3;
 
 /** Infers the versions behind a finished read. Returns null if it read no transactional key or cannot be explained. */

@@ -81,6 +81,7 @@ export function criticalPathOf(query: Query, lifetime: OpLifetime): CriticalPath
   const { op, client, started, ended, to } = lifetime;
   const timeout = microsOf(query.world.settings['client.rpc-timeout']);
   const replySpan = { from: started.at, to: Math.min(query.world.at, to + timeout) };
+  // Calls sent after the operation ended are left out, so a trace shows a secondary key's commit but not its retry.
   const calls = callsOf(query, client, replySpan).filter(
     ({ sent }) => sent.at <= to && !isRoutine(sent),
   );

@@ -1,5 +1,6 @@
 // Explains the delays in an operation's trace. A delay is a wait on the critical path, or a message or disk write that
 // took longer than the settings allow. The search for a delay's causes is limited to its time span and its nodes.
+// So a fault off the critical path is not named, even if it decided which of two nearly equal paths was the quicker.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
