@@ -15,6 +15,7 @@ test.each([
   ['puzzle', 'format: Loom-Puzzle'],
   ['puzzle', 'format: loom-puzle/1\nid: a\nschedule: r1(x) w2(x)'],
   ['puzzle', '---\n  # Mine\n  format: “loom-puzzle/7”'],
+  ['experiment', 'format: loom-experiment/1\nscript: []'],
   ['lesson', 'id: loom-puzzle\nscript: []'],
   ['lesson', '{ id: a, script: [{ say: "}, tasks: 1" }] }'],
   ['schedule', 'Schedule: r1(x) w2(x)'],
@@ -40,3 +41,23 @@ test('a recording that was cut before its format is not told to add one', () => 
     '`"format": "loom-recording/1",`',
   );
 });
+
+test.each([
+  ['puzzle', 'loom/2', 'loom-puzzle/1'],
+  ['experiment', 'loom/2', 'loom-experiment/1'],
+  ['exercise', 'loom/1', 'loom-rule/1'],
+  ['assignment', 'loom/2', 'loom-assignment/1'],
+  ['lesson', 'loom-puzzle/1', 'loom/2'],
+] as const)('a file of the kind %s that says %s is told to say %s', (kind, wrong, right) => {
+  const text = SAMPLE_FILES[kind].text.replace(right, wrong);
+  expect(fileKindOf(text)).toBe(kind);
+  for (const taken of [kind, 'lesson'] as const)
+    expect(kindProblem(text, [taken])).toContain(
+      `Its \`format\` line is for another kind of file. Write \`format: ${right}\` instead.`,
+    );
+});
+
+test.each(['seeds: 1', 'rule: vote', 'schedule: r1(x)', 'tasks: []'])(
+  'a lesson with the stray field `%s` is still a lesson',
+  (field) => expect(kindProblem(`${SAMPLE_FILES.lesson.text}\n${field}`, ['lesson'])).toBeNull(),
+);

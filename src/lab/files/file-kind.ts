@@ -43,6 +43,18 @@ const TELLING_FIELDS: readonly (readonly [FormattedKind, readonly string[]])[] =
   ['puzzle', ['allow', 'story', 'roles', 'harm']],
 ];
 
+/**
+ * The fields that every valid file of a handwritten kind has. They overrule a `format` line that was copied from another
+ * kind of file. An experiment comes before a lesson, because it has a `script` too.
+ */
+const REQUIRED_FIELDS: ReadonlyMap<FormattedKind, readonly string[]> = new Map([
+  ['experiment', ['script', 'vary']],
+  ['lesson', ['script']],
+  ['puzzle', ['schedule']],
+  ['exercise', ['rule']],
+  ['assignment', ['tasks']],
+]);
+
 const CLASS_FILE = /^\s*<!doctype html>\s*<html data-single/i;
 const WEB_PAGE = /^\s*<(?:!doctype html|html|head|body|iframe)\b/i;
 const LINK = /^\s*[^\s#]*#[a-z]=\d+\.[\w-]/;
@@ -59,11 +71,29 @@ export function fileKindOf(text: string): FileKind {
   if (JAVASCRIPT.test(start))
     return TEST_CALL.test(start) && !FILM_EXPORT.test(start) ? 'demo' : 'film';
   const fields = topFieldsOf(text);
-  return declaredKind(fields) ?? kindByFields(fields) ?? kindByShape(start);
+  const declared = declaredKind(fields);
+  if (declared !== null) return overrulingKind(declared, fields) ?? declared;
+  return kindByFields(fields) ?? kindByShape(start);
 }
 
-/** Whether the file's `format` line names a kind and a version, even one that is too new for this Loom. */
-export const hasFormatLine = (text: string): boolean => declaredKind(topFieldsOf(text)) !== null;
+/** Returns another kind, if the file has all of its required fields and they say more than those of the declared kind. */
+function overrulingKind(declared: FormattedKind, fields: TopFields): FormattedKind | null {
+  const own = REQUIRED_FIELDS.get(declared);
+  if (own === undefined) return null;
+  const hasAll = (names: readonly string[]): boolean => names.every((name) => fields.has(name));
+  // An experiment that only lacks `vary` stays an experiment, so that its reader names the missing field.
+  const present = own.filter((name) => fields.has(name));
+  const explainsMore = (names: readonly string[]): boolean =>
+    names.length > present.length && present.every((name) => names.includes(name));
+  return (
+    [...REQUIRED_FIELDS].find(([, names]) => hasAll(names) && explainsMore(names))?.[0] ?? null
+  );
+}
+
+/** The kind that the file's `format` line names, even if its version is too new for this Loom. */
+export const declaredKindOf = (text: string): FileKind | null => declaredKind(topFieldsOf(text));
+
+export const hasFormatLine = (text: string): boolean => declaredKindOf(text) !== null;
 
 function declaredKind(fields: TopFields): FormattedKind | null {
   return kindNamed(/^(.+)\/\d+$/.exec(fields.get('format') ?? '')?.[1]);

@@ -5,7 +5,7 @@ import { RECORDING_FORMAT } from '../../sim/recording.ts';
 import { LESSON_FORMATS } from '../dialects/meanings.ts';
 import { refuse, type Read } from '../recording/recording-format.ts';
 import type { Refused } from '../verbs/refusals.ts';
-import { fileKindOf, hasFormatLine, type FileKind } from './file-kind.ts';
+import { declaredKindOf, fileKindOf, hasFormatLine, type FileKind } from './file-kind.ts';
 import { ASSIGNMENT_FORMAT, EXERCISE_FORMAT, EXPERIMENT_FORMAT, PUZZLE_FORMAT } from './formats.ts';
 
 type KnownKind = Exclude<FileKind, 'unknown'>;
@@ -98,7 +98,7 @@ const KINDS: Readonly<Record<KnownKind, KindRow>> = {
 export const SCENE_KINDS: readonly FileKind[] = ['lesson', 'script'];
 
 /**
- * Says what a file is, if it is not of a kind that the caller takes or lacks its `format` line. Otherwise returns null,
+ * Says what a file is, if it is not of a kind that the caller takes or lacks its own `format` line. Otherwise returns null,
  * because the file's own reader knows best what is wrong.
  */
 export function kindProblem(text: string, taken: readonly FileKind[]): string | null {
@@ -106,7 +106,7 @@ export function kindProblem(text: string, taken: readonly FileKind[]): string | 
   if (kind === 'unknown') return null;
   const { seems, goes, format } = KINDS[kind];
   const advice = [
-    ...(format === undefined || hasFormatLine(text) || isBrokenJson(text)
+    ...(format === undefined || declaredKindOf(text) === kind || isBrokenJson(text)
       ? []
       : [formatAdvice(text, format)]),
     ...(taken.includes(kind) ? [] : [goes()]),
@@ -128,7 +128,9 @@ function isBrokenJson(text: string): boolean {
 function formatAdvice(text: string, format: string): string {
   // Untranslated: this is a line of the file.
   const line = /^\s*\{/.test(text) ? `"format": "${format}",` : `format: ${format}`;
-  return t('Its `format` line is missing or misspelled. Write `{line}` at the top.', { line });
+  return hasFormatLine(text)
+    ? t('Its `format` line is for another kind of file. Write `{line}` instead.', { line })
+    : t('Its `format` line is missing or misspelled. Write `{line}` at the top.', { line });
 }
 
 /** Rewords a refusal that the file's kind explains. The reader goes first, so a wrong guess never refuses a valid file. */
