@@ -224,10 +224,11 @@ function factsOf(file: File, builtIn: Exercise | undefined): readonly Fact[] {
   return given.map(([name, fact]) => {
     const type = Object.hasOwn(types, name) ? types[name] : undefined;
     if (type === undefined)
-      throw new FieldError(
-        ['facts', name],
-        paragraph([t('this rule has no such fact.'), suggestionFor(name, names)]),
-      );
+      throw FieldError.of({
+        path: ['facts', name],
+        message: paragraph([t('this rule has no such fact.'), suggestionFor(name, names)]),
+        isInName: true,
+      });
     const usual = builtIn?.facts.find((each) => each.name === name)?.values ?? USUAL_VALUES[type];
     const { about, values } = hasValues(fact) ? fact : { about: fact, values: usual };
     if (values.length === 0 || !values.every((each) => hasType(type, each)))

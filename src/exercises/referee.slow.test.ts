@@ -203,10 +203,10 @@ describe('an exercise in YAML', () => {
     ['rule: truncate\nanswer: conflikt', /^Line 5.*answer: Unknown fact `conflikt`/],
     ['rule: truncate\nanswer: true', /^Line 5.*the same to every case/],
     ['rule: raft/snapshot-newer\nanswer: true', /describe some of: index, committed/],
-    ['rule: vote\nanswer: true\nfacts:\n  idnex: x', /^Line 7.*Did you mean `index`/],
+    ['rule: vote\nanswer: true\nfacts:\n  idnex: x', /^Line 7, column 3.*Did you mean `index`/],
     [
       'rule: vote\nanswer: true\nhint: x',
-      /^Line 6.*hint: is not a field here. Did you mean `hints`/,
+      /^Line 6, column 1: hint: is not a field here. Did you mean `hints`/,
     ],
     [`rule: ${'['.repeat(20_000)}`, /nested this deeply/],
   ])('refuses %.30j', (rest, reason) => {

@@ -29,6 +29,12 @@ function describeFormat<Fields, Value>(format: FileFormat<Fields, Value>): void 
       expect(readData(format, { fromat: newest })).toMatchObject(refusal(/^fromat: .*`format`\?/));
     });
 
+    test('an unknown field is reported at its name', () => {
+      const fields = Object.keys(format.schema.entries);
+      const text = `format: ${newest}\n${fields[1]}x:\n  - a`;
+      expect(readText(format, text)).toMatchObject(refusal(/^Line 2, column 1: .*Did you mean/));
+    });
+
     test('a file of another kind is told where it goes', () => {
       expect(readText(format, 'format: loom-work/1')).toMatchObject(refusal('`loom grade`'));
     });

@@ -18,7 +18,7 @@ import { readData, migrated, type FileData } from './file-format.ts';
 import { fieldsUnder } from './scene-fields.ts';
 import { SCENE_FORMAT, WITHHELD, type Scene } from './scene-format.ts';
 import { SCENE_FILE, adviceFor } from './scene-reader.ts';
-import { offsetOf } from './yaml-text.ts';
+import { offsetOf, offsetOfName } from './yaml-text.ts';
 
 const LARGEST_CLUSTER = {
   stores: STORES_AT_START,
@@ -157,11 +157,9 @@ export class DraftFields {
     const { path, message } = problem;
     if (this.#lost.some((lost) => dependsOn(this.#fieldAt(path), lost))) return;
     // A list or map may start on the line below its field's name, so report the problem at the name.
-    const key = this.#mapAt(path.slice(0, -1))?.items.find(
-      (pair) => nameOf(pair) === path.at(-1),
-    )?.key;
-    const holdsCollection = isScalar(key) && isCollection(this.#document.getIn(path));
-    const offset = (holdsCollection ? key.range?.[0] : offsetOf(this.#document, path)) ?? 0;
+    const isAtName = problem.isInName ?? isCollection(this.#document.getIn(path));
+    const offset =
+      (isAtName ? offsetOfName(this.#document, path) : null) ?? offsetOf(this.#document, path) ?? 0;
     const data: unknown = this.#document.toJS({
       reviver: (_, value) =>
         typeof value === 'string' && value.startsWith(PLACEHOLDER_PREFIX) ? null : value,

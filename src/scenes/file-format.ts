@@ -56,6 +56,10 @@ export class FieldError extends Error {
     super(inContext);
     this.problem = { path, message };
   }
+
+  static of(problem: FieldProblem): FieldError {
+    return Object.assign(new FieldError(problem.path, problem.message), { problem });
+  }
 }
 
 /** Throws if a check found a problem, and does nothing for null. */
@@ -77,7 +81,7 @@ export function readData<Fields, Value>(
     checkFormatField(format, given);
     const data = migrated(format, given as FileData);
     const shape = readShape(format.schema, data, format.adviceFor);
-    if (!shape.ok) throw new FieldError(shape.problem.path, shape.problem.message);
+    if (!shape.ok) throw FieldError.of(shape.problem);
     return { ok: true, ...format.build(shape.value, data) };
   } catch (error) {
     if (!(error instanceof FieldError)) throw error;
@@ -96,7 +100,7 @@ function checkFormatField<Fields, Value>(format: FileFormat<Fields, Value>, data
   const given = fieldOf(data, 'format');
   if (names.some((name) => name === given)) return;
   const typo = misspelled(data, ['format'], Object.keys(schema.entries));
-  if (typo !== null) throw new FieldError(typo.path, typo.message);
+  if (typo !== null) throw FieldError.of(typo);
   const newest = names.at(-1) ?? '';
   const [family, version] = newest.split('/');
   const named = typeof given === 'string' ? /^(.+)\/(\d{1,6})$/.exec(given) : null;

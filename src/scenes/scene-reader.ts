@@ -380,7 +380,7 @@ export const SCENE_FILE: FileFormat<object, { readonly scene: Scene }> = {
     const written = fields as Scene;
     const scene = { ...written, script: orderBindings(written.script) };
     const problem = semanticProblem(scene) ?? figureProblem(scene);
-    if (problem !== null) throw new FieldError(problem.path, problem.message);
+    if (problem !== null) throw FieldError.of(problem);
     return { scene };
   },
 };

@@ -3,7 +3,9 @@
 
 import {
   isAlias,
+  isMap,
   isNode,
+  isScalar,
   LineCounter,
   parseDocument,
   visit,
@@ -73,7 +75,8 @@ export function readYaml<T>(
     const cuts = cutsIn(document, text);
     if (found.ok)
       return { ...found, cuts: cuts.map(({ at, message }) => ({ line: lineAt(at), message })) };
-    const place = offsetOf(document, found.problem?.path ?? []);
+    const { path = [], isInName = false } = found.problem ?? {};
+    const place = (isInName ? offsetOfName(document, path) : null) ?? offsetOf(document, path);
     if (place === null) return found;
     // If YAML truncated a value, report that instead. The error about the leftover text would confuse the author.
     const cut = cuts.find(({ at }) => lineAt(at) === lineAt(place));
@@ -221,6 +224,13 @@ export function offsetOf(document: Document.Parsed, path: FieldPath): number | n
     if (isNode(found) && found.range) return found.range[0];
   }
   return null;
+}
+
+/** The offset of the name of the field at this path, or null if the text has no such field. */
+export function offsetOfName(document: Document.Parsed, path: FieldPath): number | null {
+  const parent = document.getIn(path.slice(0, -1), true);
+  const names = isMap(parent) ? parent.items.map(({ key }) => key).filter(isScalar) : [];
+  return names.find(({ value }) => String(value) === path.at(-1))?.range?.[0] ?? null;
 }
 
 type Place = ReturnType<LineCounter['linePos']>;

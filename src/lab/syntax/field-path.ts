@@ -8,6 +8,8 @@ export interface FieldProblem {
   readonly path: FieldPath;
   /** Worded to follow the field's name, as in "is missing. Add it." */
   readonly message: string;
+  /** Set if the mistake is in the field's name rather than its value. */
+  readonly isInName?: true;
 }
 
 export function fieldOf(data: unknown, key: string | number): unknown {

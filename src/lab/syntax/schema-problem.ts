@@ -30,9 +30,9 @@ export function readShape<Value>(
   }
   const known = allowedFields(schema, issue);
   const field = String(last.key);
-  const problem =
+  const problem: FieldProblem =
     issue.expected === 'never'
-      ? { path, message: advice(field) ?? unknownField(closestWord(field, known)) }
+      ? { path, message: advice(field) ?? unknownField(closestWord(field, known)), isInName: true }
       : (misspelled(last.input, path, known) ?? { path, message: t('is missing. Add it.') });
   return { ok: false, problem };
 }
@@ -60,7 +60,7 @@ export function misspelled(
   const unknown = names.filter((name) => !known.includes(name));
   const typed = closestWord(wanted, unknown);
   if (typed === null || names.includes(wanted)) return null;
-  return { path: [...path.slice(0, -1), typed], message: unknownField(wanted) };
+  return { path: [...path.slice(0, -1), typed], message: unknownField(wanted), isInName: true };
 }
 
 export const unknownField = (meant: string | null): string =>
