@@ -208,7 +208,8 @@ test('one drop loads an assignment, its submissions and a standalone challenge, 
   expect(await savedTable(page)).toBe(table);
   // Adding another assignment file does not replace the selected assignment.
   await addFiles(page, { 'week.yaml': writeAssignmentText({ ...week, title: 'Easier' }) });
-  await expect(page.getByText('1 of 4 runs solved')).toBeVisible();
+  await expect(page.locator('.hand-in-list tbody tr')).toHaveCount(4);
+  await expect(page.getByText('1 of 3 runs solved')).toBeVisible();
   await page.getByLabel('Assignment').selectOption('Week 1');
   await expect(page.getByRole('row', { name: /^Li Liu .*100%/ })).toBeVisible();
 });

@@ -63,7 +63,8 @@ test('a submitted run opens from its link, and is regraded in the gradebook', as
   // A student also cannot replace the teacher's challenge by submitting a modified one.
   await page.getByLabel('Links').fill(JSON.stringify({ ...twoLeaders, id: 'mine', seed: 99 }));
   await page.getByRole('button', { name: 'Check' }).click();
-  await expect(page.getByText('2 of 4 runs solved')).toBeVisible();
+  await expect(page.locator('.hand-in-list tbody tr')).toHaveCount(4);
+  await expect(page.getByText('2 of 3 runs solved')).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 });
 

@@ -92,8 +92,7 @@ export class Attribution {
     // Without an account, several entries under one name may be from different people, so each needs its own decision.
     const key = hasAccount || this.#sentBy.get(keyOfSender) === 1 ? keyOfSender : handInKey(entry);
     const suggestion = names.suggest(name) ?? only(names.closest(entry.by));
-    const isStray = entry.problem !== null && givenName(entry) === '' && !hasAccount;
-    return { key, name, suggestion, namesakes: [], isStray };
+    return { key, name, suggestion, namesakes: [], isStray: isStrayFile(entry) };
   }
 
   /** Whether the submission was matched to a student by name alone. */
@@ -131,3 +130,7 @@ export class Attribution {
     return rivals;
   }
 }
+
+/** Whether the entry holds no readable work and names nobody. */
+export const isStrayFile = (entry: GradeEntry): boolean =>
+  entry.problem !== null && givenName(entry) === '' && accountOf(entry.owner) === '';

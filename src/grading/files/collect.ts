@@ -60,6 +60,8 @@ export type AskEncoding = (path: string, bytes: Uint8Array) => Promise<string | 
 
 interface ReadContext extends Origin {
   readonly askEncoding: AskEncoding;
+  /** Says how to name an encoding after all, for a file that stays unread without one. */
+  readonly encodingAdvice: () => string | null;
   readonly depth: number;
   /** How much may still be unpacked from this source. */
   readonly budget: UnzipBudget;
@@ -69,10 +71,11 @@ interface ReadContext extends Origin {
 export async function* collect(
   sources: Iterable<Source>,
   askEncoding: AskEncoding = async () => null,
+  encodingAdvice: ReadContext['encodingAdvice'] = () => null,
 ): AsyncGenerator<Submission> {
   for (const source of sources) {
     const budget = newUnzipBudget();
-    const top = { path: '', place: [], owner: null, depth: 0, budget, askEncoding };
+    const top = { path: '', place: [], owner: null, depth: 0, budget, askEncoding, encodingAdvice };
     const at = enterFile(top, source.path);
     try {
       if ('text' in source) yield* fromText(at, normalizeLines(source.text));
@@ -155,6 +158,7 @@ async function* fromOtherEncoding(at: ReadContext, bytes: Uint8Array): AsyncGene
   return yield rejected(at, 'damaged', () =>
     paragraph([
       textProblem(bytes, encoding),
+      read.needsEncoding === true && !hasManyZeros(ascii) ? at.encodingAdvice() : null,
       usable.length > 0 ? t('Only its links were read.') : null,
     ]),
   );

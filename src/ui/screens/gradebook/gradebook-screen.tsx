@@ -5,6 +5,7 @@ import { useLayoutEffect, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { capital, counted, listed } from '../../../projections/state/format.ts';
 import { assignmentTitle, fileNameOf } from '../../../grading/assignment.ts';
+import { isStrayFile } from '../../../grading/attribution.ts';
 import { reviewWords, shortList } from '../../../grading/review-notes.ts';
 import { noteWords } from '../../../grading/diagnosis-words.ts';
 import { gradeStatusOf } from '../../../grading/diagnosis.ts';
@@ -88,7 +89,8 @@ export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
 
 function ChallengesSummary({ book }: { book: Book }) {
   const hasAssignment = useGradebook(({ assignment }) => assignment !== null);
-  const count = book.outcomes.length;
+  // A file that cannot be read and names no student, such as a table in an unknown encoding, is nobody's run.
+  const count = book.outcomes.filter(({ entry }) => !isStrayFile(entry)).length;
   const solved = book.outcomes.filter(
     ({ diagnosis }) => gradeStatusOf(diagnosis) === 'solved',
   ).length;
@@ -107,7 +109,7 @@ function ChallengesSummary({ book }: { book: Book }) {
           )}
         </p>
       )}
-      {count > 0 && (
+      {book.outcomes.length > 0 && (
         <BigButton isPrimary icon="download" onClick={save}>
           {t('Save as a table (CSV)')}
         </BigButton>

@@ -175,6 +175,8 @@ function addSubmissions(incoming: readonly Submission[]): void {
     });
 }
 
+const encodingAdvice = (): string => t('Or add it again and choose its encoding.');
+
 export async function addSources(
   sources: readonly DroppedSource[] | Promise<readonly DroppedSource[]>,
 ): Promise<void> {
@@ -182,7 +184,8 @@ export async function addSources(
   try {
     const added: Submission[] = [];
     const handedIn = await withoutAssignment(await sources);
-    for await (const submission of collect(handedIn, askEncoding)) added.push(submission);
+    for await (const submission of collect(handedIn, askEncoding, encodingAdvice))
+      added.push(submission);
     dropCorrected(added);
     addSubmissions(added);
   } finally {

@@ -195,6 +195,8 @@ test('a table that is added again in the right encoding replaces its earlier rea
     return page.texts('tbody tr').map((row) => row.replace(/ .*/s, ''));
   };
   expect(await shownAfter('None of these')).toEqual(['form']);
+  expect(page.texts('h1')).toEqual(['Add the hand-ins.']);
+  expect(page.texts('tbody tr')[0]).toContain('Or add it again and choose its encoding.');
   expect(await shownAfter(/^Western European £/)).toHaveLength(2);
   expect((await shownAfter(/^Central European/)).toSorted()).toEqual(['Bąk', 'Łucja']);
 });
