@@ -67,11 +67,11 @@ function Line({ outcome, sameRunAs }: { outcome: SubmissionResult; sameRunAs: st
         <strong>{listedResult(diagnosis)}</strong>
         {note !== '' && <small>{note}</small>}
       </td>
-      <td>{goalWords(diagnosis)}</td>
+      <td className="hand-in-goals">{goalWords(diagnosis)}</td>
       <td>{run && ruleOffWords(run)}</td>
       <td>{run?.attempt?.actions}</td>
       <td>{run?.hints}</td>
-      <td>{sameRunAs}</td>
+      <td className="hand-in-names">{sameRunAs}</td>
     </tr>
   );
 }
