@@ -4,8 +4,6 @@
 import type { LossReason } from '../../sim/event.ts';
 import { idText } from '../../sim/record-id.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import type { Command } from '../../sim/command.ts';
-import { sameHold } from '../../sim/network.ts';
 import type { EventOfType, RecordId } from '../../sim/record.ts';
 import type { LinkState } from '../state/cluster.ts';
 import {
@@ -198,15 +196,6 @@ function reschedule(world: World, at: Micros, event: RescheduledEvent): void {
     lostAt: event.lostAt,
     doomed: isRescued ? null : flight.doomed,
   });
-}
-
-/** Tracks the rules that hold back certain kinds of messages as soon as they are sent. */
-export function foldHolds(world: Writable<World>, command: Command): void {
-  if (command.type === 'release' && command.message === null) world.holds = [];
-  if (command.type !== 'hold-kind' && command.type !== 'release-kind') return;
-  const { type, ...rule } = command;
-  const others = world.holds.filter((each) => !sameHold(each, rule));
-  world.holds = type === 'hold-kind' ? [...others, rule] : others;
 }
 
 /** Counts the link's messages in each whole second of virtual time. */

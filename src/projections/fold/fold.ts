@@ -39,7 +39,8 @@ import {
   noteSplit,
 } from './fold-activity.ts';
 import { foldMerge, foldMergeOrder, isTakenOver } from './fold-merge.ts';
-import { foldGeography, foldHolds, foldNetwork, foldSend } from './fold-network.ts';
+import { holdsAfter } from '../topics/network/holds.ts';
+import { foldGeography, foldNetwork, foldSend } from './fold-network.ts';
 import {
   foldLateRefusal,
   foldRefusedSplit,
@@ -126,7 +127,7 @@ function foldCommand(
   noteRepair(world, at, command);
   foldRules(world, command);
   if (command.type === 'tune') foldTuning(world, at, command);
-  foldHolds(world, command);
+  world.holds = holdsAfter(world.holds, command);
   // Skip PD commands, because PD may reject a store's new labels. The store changes zones only on `pd/store-changed`.
   if (command.type !== 'pd') foldGeography(world, geographyAfter(world.geography, command));
   if (command.type === 'request') foldSampleUse(world, command.request, mark);

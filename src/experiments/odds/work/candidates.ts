@@ -5,10 +5,16 @@ import { earlierMark } from '../../../projections/topics/commands/command-words.
 import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import type { Region } from '../../../tikv/raftstore/region.ts';
 import type { TimedOutcome, FailedOpOutcome, SplitVoteOutcome } from './outcome.ts';
 import { voteWatcher, type OutcomeWatcher } from './outcome-watchers.ts';
-import { BEFORE_BOOT, newerRegion, reachAfter, regionIn } from './reach.ts';
+import {
+  BEFORE_BOOT,
+  BEFORE_REGION,
+  electorateAfter,
+  reachAfter,
+  regionIdIn,
+  type Electorate,
+} from './reach.ts';
 
 function operationsIn(records: readonly JournalRecord[]): TimedOutcome[] {
   const operations: FailedOpOutcome[] = [];
@@ -39,7 +45,8 @@ interface Election {
 export function votesIn(records: readonly JournalRecord[], world: World): TimedOutcome[] {
   const elections: Election[] = [];
   const newest = new Map<RegionId, Election>();
-  const regions = new Map<RegionId, Region>();
+  const electorates = new Map<RegionId, Electorate>();
+  const electorateOf = (region: RegionId): Electorate => electorates.get(region) ?? BEFORE_REGION;
   let reach = BEFORE_BOOT;
   let faultAt = 0;
   for (const record of records) {
@@ -48,10 +55,12 @@ export function votesIn(records: readonly JournalRecord[], world: World): TimedO
     const before = reach;
     reach = reachAfter(before, record);
     if (reach !== before) for (const { watch } of newest.values()) watch.take([record]);
-    const described = regionIn(record);
-    if (described) regions.set(described.id, newerRegion(regions.get(described.id), described));
-    const last =
-      'region' in event && typeof event.region === 'number' ? newest.get(event.region) : undefined;
+    const subject = regionIdIn(record);
+    // A store that boots has to open its replica of every Region again.
+    for (const region of event.type === 'node/booted' ? electorates.keys() : [subject])
+      if (region !== null)
+        electorates.set(region, electorateAfter(electorateOf(region), region, record));
+    const last = subject === null ? undefined : newest.get(subject);
     last?.watch.take([record]);
     if (event.type !== 'raft/became-candidate' && event.type !== 'raft/became-leader') continue;
     const { region, term } = event;
@@ -61,7 +70,7 @@ export function votesIn(records: readonly JournalRecord[], world: World): TimedO
     }
     const since = last === undefined ? 0 : Math.max(faultAt, last.lastAt + 1);
     const outcome: SplitVoteOutcome = { kind: 'split-vote', region, term, since };
-    const watch = voteWatcher(outcome, { reach, described: regions.get(region) });
+    const watch = voteWatcher(outcome, { reach, electorate: electorateOf(region) });
     const election = { outcome, watch, beganAt: at, lastAt: at };
     watch.take([record]);
     elections.push(election);

@@ -14,13 +14,13 @@ import { allJudges, InvariantMonitor } from '../../../sim/judges/invariant-monit
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { ClusterStart } from '../../../sim/recording.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Region } from '../../../tikv/raftstore/region.ts';
 import {
   BEFORE_BOOT,
-  newerRegion,
+  BEFORE_REGION,
+  electorateAfter,
   reachAfter,
   reachesMajority,
-  regionIn,
+  type Electorate,
   type Reachability,
 } from './reach.ts';
 import {
@@ -75,7 +75,10 @@ const retires = ({ event }: JournalRecord, region: RegionId): boolean =>
  */
 export function voteWatcher(
   { region, since }: SplitVoteOutcome,
-  before: { reach: Reachability; described?: Region | undefined } = { reach: BEFORE_BOOT },
+  before: { reach: Reachability; electorate: Electorate } = {
+    reach: BEFORE_BOOT,
+    electorate: BEFORE_REGION,
+  },
 ): OutcomeWatcher {
   const start = { term: 0, hasBegun: false, isContested: false, standing: [] as NodeId[] };
   return watcherOf({ ...UNKNOWN, ...start, ...before }, (state, record) => {
@@ -85,12 +88,10 @@ export function voteWatcher(
       state.standing = state.standing.filter((store) => reach.running.includes(store));
     if (retires(record, region)) state.standing = state.standing.filter((it) => it !== id.node);
     state.reach = reach;
-    const described = regionIn(record);
-    if (described?.id === region) state.described = newerRegion(state.described, described);
+    state.electorate = electorateAfter(state.electorate, region, record);
     if (event.type !== 'raft/became-candidate' && event.type !== 'raft/became-leader') return;
     if (event.region !== region || event.term < state.term || state.known !== null) return;
-    const canWin = (store: NodeId): boolean =>
-      state.described !== undefined && reachesMajority(reach, store, state.described);
+    const canWin = (store: NodeId): boolean => reachesMajority(reach, store, state.electorate);
     if (!state.hasBegun) {
       state.hasBegun = at >= since && event.term > state.term;
       state.term = event.term;

@@ -3,8 +3,10 @@
 
 import { isQuorum, membersOf } from '../../../projections/state/membership.ts';
 import { linkKey } from '../../../projections/state/world.ts';
+import { holdsAfter, holdsVote } from '../../../projections/topics/network/holds.ts';
+import type { HoldFilter } from '../../../sim/network.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { storeNode, type NodeId } from '../../../tikv/ids.ts';
+import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { Region } from '../../../tikv/raftstore/region.ts';
 
 export interface Reachability {
@@ -12,9 +14,10 @@ export interface Reachability {
   readonly running: readonly NodeId[];
   /** The links that are cut, each in one direction. */
   readonly cuts: readonly string[];
+  readonly holds: readonly HoldFilter[];
 }
 
-export const BEFORE_BOOT: Reachability = { running: [], cuts: [] };
+export const BEFORE_BOOT: Reachability = { running: [], cuts: [], holds: [] };
 
 /** Returns `reach` itself if the record changes nothing. */
 export function reachAfter(reach: Reachability, { event }: JournalRecord): Reachability {
@@ -31,31 +34,74 @@ export function reachAfter(reach: Reachability, { event }: JournalRecord): Reach
       return { ...reach, cuts: [...reach.cuts, linkKey(event.from, event.to)] };
     case 'network/healed':
       return { ...reach, cuts: reach.cuts.filter((cut) => cut !== linkKey(event.from, event.to)) };
+    case 'command/given': {
+      const holds = holdsAfter(reach.holds, event.command);
+      return holds === reach.holds ? reach : { ...reach, holds };
+    }
     default:
       return reach;
   }
 }
 
-/** Returns the Region as the record describes it, if it does. */
-export function regionIn({ event }: JournalRecord): Region | null {
-  if (event.type === 'raftstore/peer-started') return event.region;
-  return event.type === 'raftstore/region-changed' ? event.to : null;
+/** Who can vote in one Region. */
+export interface Electorate {
+  readonly described: Region | null;
+  /** The stores that have a replica to vote with. One that is starting, or has not applied the split yet, has none. */
+  readonly open: readonly NodeId[];
+}
+
+export const BEFORE_REGION: Electorate = { described: null, open: [] };
+
+/** Returns the Region that the record is about, if any. */
+export function regionIdIn({ event }: JournalRecord): RegionId | null {
+  if (event.type === 'raftstore/peer-started') return event.region.id;
+  return 'region' in event && typeof event.region === 'number' ? event.region : null;
+}
+
+export function electorateAfter(
+  known: Electorate,
+  region: RegionId,
+  record: JournalRecord,
+): Electorate {
+  const { id, event } = record;
+  const without = (store: NodeId): NodeId[] => known.open.filter((each) => each !== store);
+  if (event.type === 'node/booted') return { ...known, open: without(event.node) };
+  if (regionIdIn(record) !== region) return known;
+  switch (event.type) {
+    case 'raftstore/peer-started':
+      return {
+        described: newerRegion(known.described, event.region),
+        open: [...without(id.node), id.node],
+      };
+    case 'raftstore/peer-created':
+      return { ...known, open: [...without(id.node), id.node] };
+    case 'raftstore/region-changed':
+      return { ...known, described: newerRegion(known.described, event.to) };
+    default:
+      return known;
+  }
 }
 
 /** A replica that lags or restarts can describe its Region with members that are out of date. */
-export const newerRegion = (known: Region | undefined, described: Region): Region =>
-  known !== undefined && known.epoch.confVer > described.epoch.confVer ? known : described;
+const newerRegion = (known: Region | null, described: Region): Region =>
+  known !== null && known.epoch.confVer > described.epoch.confVer ? known : described;
 
 export function reachesMajority(
-  { running, cuts }: Reachability,
+  { running, cuts, holds }: Reachability,
   store: NodeId,
-  region: Region,
+  { described: region, open }: Electorate,
 ): boolean {
   const isReached = (other: NodeId): boolean =>
     running.includes(other) &&
-    !cuts.includes(linkKey(store, other)) &&
-    !cuts.includes(linkKey(other, store));
-  return isQuorum(membersOf(region), (peer) =>
-    region.peers.some(({ id, storeId }) => id === peer && isReached(storeNode(storeId))),
+    (other === store ||
+      (open.includes(other) &&
+        !cuts.includes(linkKey(store, other)) &&
+        !cuts.includes(linkKey(other, store)) &&
+        !holds.some((hold) => holdsVote(hold, store, other))));
+  return (
+    region !== null &&
+    isQuorum(membersOf(region), (peer) =>
+      region.peers.some(({ id, storeId }) => id === peer && isReached(storeNode(storeId))),
+    )
   );
 }

@@ -20,6 +20,7 @@ import { cause, type Cause } from '../answer/cause.ts';
 import {
   diskFaults,
   FULL_DISK,
+  voteHolds,
   whySilent,
   SLOW_DISK,
   type MessageFilter,
@@ -88,7 +89,9 @@ function voterDelays(
   const behind = isEntry ? catchingUp(query, member, { store: other, peer: peer.id }, wait) : [];
   const isUnready = need === 'votes' && silent.length === 0;
   const unready = isUnready ? whyUnready(query, { store: other, region }, wait) : [];
-  return { ...voter, causes: [...behind, ...silent, ...disk, ...unready] };
+  // A wait shows which messages were held, but an instant may come before the first of them.
+  const held = isUnready && span.from === span.to ? voteHolds(query, store, other, to) : [];
+  return { ...voter, causes: [...behind, ...silent, ...disk, ...unready, ...held] };
 }
 
 /** Explains why a store that runs and can be reached had no replica to vote with. */

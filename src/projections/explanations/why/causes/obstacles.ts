@@ -23,6 +23,7 @@ import {
   type RecordOf,
   type Interval,
 } from '../../../topics/journal/search.ts';
+import { holdsAfter, holdsVote } from '../../../topics/network/holds.ts';
 import { culpritOf } from '../../../topics/rules/written-words.ts';
 import { newLink, type World } from '../../../state/world.ts';
 import type { IssuedCommand } from '../../../state/acts.ts';
@@ -283,6 +284,17 @@ export function activeLinkFaults(query: Query, direction: LinkDirection): Cause[
     ...(set === null || set.event.lossPerMillion === 0 ? [] : commandBehind(query, set)),
     ...held.flatMap(commandCause),
   ];
+}
+
+/** Finds the commands that hold back a vote at `at`. None need be held yet, since a candidate first writes to its disk. */
+export function voteHolds(query: Query, candidate: NodeId, voter: NodeId, at: Micros): Cause[] {
+  return during(query, 'command/given', { from: 0, to: at })
+    .reduce<World['holds']>((holds, { event }) => holdsAfter(holds, event.command), [])
+    .filter((hold) => holdsVote(hold, candidate, voter))
+    .map((hold) =>
+      lastCommand(query, at, (each) => each.type === 'hold-kind' && sameHold(each, hold)),
+    )
+    .flatMap(commandCause);
 }
 
 /** A link counts as slow if its latency is at least this many times the usual one. */
