@@ -5,6 +5,7 @@ import { narrate } from '../projections/explanations/narrator/narrate.ts';
 import { storyOf } from '../projections/explanations/story/story.ts';
 import { cardsOf } from '../projections/pictures/cluster/cards.ts';
 import { clientCard } from '../projections/pictures/cluster/client-card.ts';
+import { regionRemarks } from '../projections/pictures/cluster/remarks.ts';
 import { stepsTable } from '../projections/pictures/steps/steps-table.ts';
 import { mustBeDone, playScene, type PlayedScene } from './play-scene.ts';
 import { SCENE_FILE } from './scene-reader.ts';
@@ -35,6 +36,7 @@ function told({ lab: { world, conductor } }: PlayedScene) {
     headline: narrate(world, conductor.now).what,
     story: storyOf(world).map(({ text }) => text),
     card: clientCard(world, 'c1', conductor.now).doing,
+    isNew: [...regionRemarks(world, conductor.now).values()].some(({ kind }) => kind === 'new'),
     rows: stepsTable(world, conductor.now).rows.length,
   };
 }

@@ -45,7 +45,9 @@ export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, 
   const { noSpare, reduced } = shortfallsOf(world);
   const shortfalls = new Map([...noSpare, ...reduced].map((each) => [each.region.id, each]));
   const fresh = new Set(
-    world.timeline.splits.filter(({ at }) => now - at < NEW_FOR).map((split) => split.made),
+    world.timeline.splits
+      .filter(({ at, isHidden }) => !isHidden && now - at < NEW_FOR)
+      .map((split) => split.made),
   );
   // Mark hot Regions only under load. PD's threshold is so low that two bank transfers reach it, and the red label would
   // look like an error. Requests that are spread evenly would make most Regions red.
