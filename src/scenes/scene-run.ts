@@ -12,7 +12,7 @@ import { durationOf } from '../lab/syntax/read-duration.ts';
 import type { RunAnswer } from '../lab/verbs/answers.ts';
 import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
-import { t, paragraph } from '../language/translate.ts';
+import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
 import {
   linesWait,
@@ -25,7 +25,7 @@ import {
 } from './scene-format.ts';
 import { SceneLines, type SceneLineOptions } from './scene-lines.ts';
 import { steerLines } from './steer-lines.ts';
-import { asWritten, authoredTexts, plainText, type StepTexts } from './scene-words.ts';
+import { authoredTexts, narratedTexts, plainText, type StepTexts } from './scene-words.ts';
 import { blocksOf, resolvedRef, type LineBlock } from './step-lines.ts';
 import { lineAt, sourceLinesOf } from './story-source.ts';
 import {
@@ -227,12 +227,20 @@ export class SceneRun {
   }
 
   async #textsOf(step: SceneStep): Promise<StepTexts> {
-    const texts = authoredTexts(step);
-    if (step.say !== null) return texts;
-    const { what, then } = await this.#lab.headline();
-    return texts.title === null && then !== null
-      ? { title: asWritten(what), say: asWritten(then) }
-      : { title: texts.title, say: asWritten(paragraph([what, then])) };
+    if (step.say !== null) return authoredTexts(step);
+    return narratedTexts(step, await this.#lab.headline(this.#nameOf(step)));
+  }
+
+  /** Returns what `step` gave, with Loom's own headline in the present language. An author's texts need no such help. */
+  async reworded(step: SceneStep | undefined, done: StepDone): Promise<StepDone> {
+    const headline = step?.say === null && (await this.#lab.headlineAgain?.(this.#nameOf(step)));
+    return step && headline ? { ...done, texts: narratedTexts(step, headline) } : done;
+  }
+
+  /** The steps of alternative runs share a name, because only the one that was played last is ever shown. */
+  #nameOf(step: SceneStep): string {
+    const place = this.scene.script.indexOf(step);
+    return place < 0 ? 'other' : String(place);
   }
 
   /** Evaluates the question's `answer` against the cluster, and returns the id of the right option. */

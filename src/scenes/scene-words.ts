@@ -3,7 +3,8 @@
 import type { Value } from '../base/expression.ts';
 import { clipped, escapeControls } from '../base/printable.ts';
 import { ownedText, type LocalizedText } from '../language/authored.ts';
-import { t } from '../language/translate.ts';
+import { paragraph, t } from '../language/translate.ts';
+import type { Wording } from '../projections/explanations/narrator/narration.ts';
 import { commas, listed, nodeName } from '../projections/state/format.ts';
 import { yesOrNo } from '../projections/topics/rules/written-words.ts';
 import { parseNodeId } from '../tikv/ids.ts';
@@ -48,6 +49,14 @@ export function authoredTexts({ chapter, title, say, verbatim }: SceneStep): Ste
   const shown = (text: LocalizedText): LocalizedText => (verbatim ? asWritten(text) : text);
   const heading = title === null ? chapter && asWritten(chapter) : shown(title);
   return { title: heading ?? null, say: shown(say ?? '') };
+}
+
+/** Returns the texts of a step that has no `say`, and shows Loom's own headline instead. */
+export function narratedTexts(step: SceneStep, { what, then }: Wording): StepTexts {
+  const { title } = authoredTexts(step);
+  return title === null && then !== null
+    ? { title: asWritten(what), say: asWritten(then) }
+    : { title, say: asWritten(paragraph([what, then])) };
 }
 
 const PLACEHOLDER = /\{\{\s*(\$[A-Za-z]\w*)\s*\}\}/g;

@@ -25,8 +25,10 @@ export interface SceneLab {
   bind(name: string, value: Value): MaybePromise<void>;
   /** Returns the current virtual time in milliseconds. */
   now(): MaybePromise<number>;
-  /** Returns what Loom itself says about the cluster now. */
-  headline(): MaybePromise<Wording>;
+  /** Returns what Loom itself says about the cluster now, at the end of the step with this name. */
+  headline(step: string): MaybePromise<Wording>;
+  /** Words that step's headline again, in the present language. A lab without a viewer needs no such method. */
+  headlineAgain?(step: string): Promise<Wording | null>;
   /** Runs work that a viewer must not see. A lab without a viewer needs no such method. */
   unseen?<Result>(work: () => Promise<Result>): Promise<Result>;
 }

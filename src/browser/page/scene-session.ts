@@ -72,6 +72,7 @@ export function newSceneSession(
     bind: call.bind,
     now: call.now,
     headline: call.headline,
+    headlineAgain: call.headlineAgain,
     async unseen(work) {
       if (scene.pace === 'fast') return work();
       isUnseen = true;

@@ -158,7 +158,9 @@ export interface ConductorCalls
   hurry(): void;
   evaluate(expression: string): Evaluation;
   /** What Loom says about the cluster now, for a lesson's step that has no text of its own. */
-  headline(): Wording;
+  headline(step: string): Wording;
+  /** Words a step's last `headline` again, in the present language. Null if there was none. */
+  headlineAgain(step: string): Wording | null;
   /** Makes a value available to expressions under this name. */
   bind(name: string, value: Value): void;
   /** Cancels all pending conditions. */

@@ -1,6 +1,7 @@
 // Serves the page's calls to the conductor (the simulation driver): advancing time for each frame, running commands and
 // switching clusters. It runs in the conductor's worker, or in the page if workers are unavailable.
 
+import type { Wording } from '../../projections/explanations/narrator/narration.ts';
 import { perLanguage, t } from '../../language/translate.ts';
 import { withoutPlace } from '../../lab/verbs/refusals.ts';
 import { apiProblem, APIS, pageDialect } from '../../lab/dialects/meanings.ts';
@@ -101,6 +102,8 @@ class ConductorService {
   #lazyCode: typeof laterCode | null = null;
   #lineCode: typeof lineCode | null = null;
   #programCalls: ProgramCalls | null = null;
+  /** The headline of each of a lesson's steps. Playing a step again replaces its entry. */
+  readonly #headlines = new Map<string, () => Wording>();
   readonly #cluster: RunningCluster;
   readonly #switcher: ClusterSwitcher;
   readonly #spawn: (() => NodeThread) | null;
@@ -306,11 +309,13 @@ class ConductorService {
       awaitLine: (wait) => this.#awaitLine(wait),
       hurry: () => this.#hurry(),
       evaluate: (text) => this.#cluster.running?.lab.evaluate(text) ?? noCluster().evaluate,
-      headline: () =>
-        this.#withLab(
-          async ({ lab }) => (await import('../../lab/explain/headline.ts')).headlineOf(lab),
-          noCluster().headline,
-        ),
+      headline: (step) =>
+        this.#withLab(async ({ lab }) => {
+          const headline = (await import('../../lab/explain/headline.ts')).keptHeadline(lab);
+          this.#headlines.set(step, headline);
+          return headline();
+        }, noCluster().headline),
+      headlineAgain: (step) => this.#headlines.get(step)?.() ?? null,
       bind: (name, value) => this.#cluster.running?.lab.bind(name, value),
       cancel: () => this.#cluster.running?.lab.cancel(),
       step: () => this.#step(),

@@ -4,6 +4,7 @@
 
 import type { SceneSession, SceneClock } from '../../../browser/page/scene-session.ts';
 import { openSceneSession } from '../../../browser/page/session.ts';
+import { onLanguageChange } from '../../../language/translate.ts';
 import type { SceneRun } from '../../../scenes/scene-run.ts';
 import {
   isCurrent,
@@ -78,6 +79,24 @@ export function enqueue(thread: Thread, work: () => Promise<void>): Promise<void
   });
   thread.queue = next;
   return Promise.race([next, thread.worker.closed]);
+}
+
+// Loom's own headlines come from the worker as finished sentences, so each worker has to word them again.
+onLanguageChange(() => {
+  for (const thread of threads.values()) void enqueue(thread, () => rewordSteps(thread));
+});
+
+async function rewordSteps(thread: Thread): Promise<void> {
+  const { run } = thread;
+  if (run === null) return;
+  const { script } = run.scene;
+  const { steps, world } = threadState(thread);
+  const reworded = await Promise.all(steps.map((done, i) => run.reworded(script[i], done)));
+  const option = script[steps.length - 1]?.ask?.options.find(({ id }) => id === world?.option);
+  const step = world?.step && (await run.reworded(option?.world?.script.at(-1), world.step));
+  // The editor may have given the thread another lesson meanwhile.
+  if (threadState(thread).steps !== steps) return;
+  update(thread, { steps: reworded, ...(world && step && { world: { ...world, step } }) });
 }
 
 /** Stops or resumes drawing the thread's cluster, if it is the one on screen. */
