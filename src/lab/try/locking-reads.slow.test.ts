@@ -39,6 +39,14 @@ test.each([
   if (!steps.includes('kill')) expect(stepsTextOf(lab)).toContain('B: Scan again');
 });
 
+test.each([
+  ['1 write bob 7, 1 insert cat 3, 2 scan, 1 commit', 'A inserted cat and A changed bob'],
+  ['1 delete ann, 2 scan, 1 commit', 'While this scan was running, A deleted ann.'],
+  ['1 read zed, 2 scan, 1 insert cat 3, 1 commit, 2 scan', 'After B started, A inserted cat.'],
+])('after “%s”, “Why?” says who changed the range', async (steps, sentence) => {
+  expect(await answerTo(await labAfter(`${steps}, wait 2s`), 'why c2')).toContain(sentence);
+});
+
 test('a scan that finds every key deleted after its wait locks nothing, and can commit', async () => {
   const lab = await labAfter('1 delete bob, 2 scan b, 1 commit, wait 2s');
   expect(lockedKeys(lab)).toBe('');

@@ -94,8 +94,10 @@ export function foldClient(world: World, at: Micros, node: NodeId, event: Client
     case 'client/stale-ts-chosen': {
       const operation = ownOperation(world, node, (each) => each.op === event.op);
       if (operation === undefined) return;
-      if (isLockingScan(operation.request) && operation.readTs !== undefined)
+      if (isLockingScan(operation.request) && operation.readTs !== undefined) {
         operation.rescans = (operation.rescans ?? 0) + 1;
+        operation.firstScanTs ??= operation.readTs;
+      }
       // Clear the earlier calls, because a read starts over when it chooses a new timestamp.
       Object.assign(operation, { readTs: event.readTs, reads: [] });
       return;

@@ -211,6 +211,8 @@ export interface Operation {
   readonly readTs?: number;
   /** How many times a locking scan has started over. */
   readonly rescans?: number;
+  /** The timestamp of the first run of a locking scan that has started over. */
+  readonly firstScanTs?: number;
   readonly reads?: readonly ReadCall[];
   /** For a successful read, the calls whose responses it used. */
   readonly used?: readonly ReadCall[];

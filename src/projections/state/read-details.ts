@@ -25,6 +25,13 @@ export interface KeyReadDetails {
   readonly pending: { readonly startTs: number; readonly isLocked: boolean } | null;
 }
 
+/** What another transaction did to a key in the range of a locking scan. */
+export interface RangeChange {
+  readonly key: Bytes;
+  readonly startTs: number;
+  readonly does: 'insert' | 'delete' | 'put';
+}
+
 export interface ReadDetails {
   /**
    * Where the read timestamp came from: the transaction's `start`, a `fresh` one from PD, one `chosen` by the user, or a
@@ -34,4 +41,6 @@ export interface ReadDetails {
   readonly ts: number | null;
   /** Details for the first few keys, with the most surprising result first. */
   readonly keys: readonly KeyReadDetails[];
+  /** The first few changes that a locking scan saw, since its first run if it ran again, or else since its snapshot. */
+  readonly changes?: readonly RangeChange[];
 }

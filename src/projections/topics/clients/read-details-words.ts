@@ -39,15 +39,18 @@ export function readReason(world: World, operation: Operation): string | null {
   const [first, second] = reading.keys;
   const txn = requesterName(world, operation);
   if (first?.source === 'own')
-    return t(
-      '{txn} changed {key} itself, and its own buffered write comes before any version in its snapshot.',
-      { txn, key: shown(first.key) },
-    );
+    return paragraph([
+      t(
+        '{txn} changed {key} itself, and its own buffered write comes before any version in its snapshot.',
+        { txn, key: shown(first.key) },
+      ),
+      changeWords(world, operation),
+    ]);
   const moment = t(
     '{basis, select, start {{txn} started at timestamp {ts}} fresh {This read took the fresh timestamp {ts}} chosen {This read was as of timestamp {ts}} current {This locking scan read at the fresh timestamp {ts}} locking {This locking read ignored the snapshot} other {This read needed no snapshot}}',
     { basis: reading.basis, txn, ts: reading.ts === null ? '' : tsWord(world, reading.ts) },
   );
-  const method = lockingScanWords(world, operation);
+  const method = paragraph([lockingScanWords(world, operation), changeWords(world, operation)]);
   if (first === undefined)
     return paragraph([t('{moment}, and the range had no keys then.', { moment }), method]);
   const missed = reading.keys.filter(({ newer }) => newer !== null);
@@ -79,6 +82,26 @@ function lockingScanWords(world: World, { op, request, rescans }: Operation): st
   return request.type === 'lock' && stepAround(world, op)?.does === 'scan'
     ? t('Only the list of keys came from the snapshot.')
     : null;
+}
+
+/** Names the transactions whose changes a locking scan saw. Returns null if there are none. */
+function changeWords(world: World, operation: Operation): string | null {
+  const changes = operation.reading?.changes?.map(({ key, startTs, does }) =>
+    t('{other} {does, select, insert {inserted} delete {deleted} other {changed}} {key}', {
+      other: txnName(world, startTs),
+      does,
+      key: shown(key),
+    }),
+  );
+  if (changes === undefined) return null;
+  return t(
+    '{hasRunAgain, select, true {While this scan was running} other {After {txn} started}}, {changes}.',
+    {
+      hasRunAgain: operation.rescans !== undefined,
+      txn: requesterName(world, operation),
+      changes: listedClauses(changes),
+    },
+  );
 }
 
 function newestWords(world: World, moment: string, { keys }: ReadDetails): string {
@@ -134,8 +157,9 @@ function otherWriterWords(world: World, operation: Operation, read: KeyReadDetai
       key,
       other,
     });
-  const { txnTs = Infinity } = operation;
-  return version.commitTs > txnTs
+  const { txnTs = Infinity, reading } = operation;
+  const isNamedBelow = reading?.changes?.some((change) => change.key === read.key) === true;
+  return version.commitTs > txnTs && !isNamedBelow
     ? t('{other} committed that after {txn} started at {ts}.', {
         other,
         txn: requesterName(world, operation),

@@ -9,7 +9,12 @@ import {
 } from '../../../tikv/client/request.ts';
 import type { Operation } from '../../state/clients.ts';
 import { isVersion, valueOf, type KeyVersions, type TrackedTxn } from '../../state/mvcc.ts';
-import type { KeyReadDetails, ReadDetails, ReadVersion } from '../../state/read-details.ts';
+import type {
+  KeyReadDetails,
+  RangeChange,
+  ReadDetails,
+  ReadVersion,
+} from '../../state/read-details.ts';
 import type { World } from '../../state/world.ts';
 import { versionsNow, versionsOfKey } from '../transactions/key-lookup.ts';
 import { commitOfLock } from '../transactions/lock-commit.ts';
@@ -30,16 +35,38 @@ export function readDetailsOf(
   const txn = txnOf(world, operation.txnTs ?? -1);
   const readTime = timestampOf(world, operation, txn);
   const keys: KeyReadDetails[] = [];
+  const changes: RangeChange[] = [];
+  const since = isLockingScan(operation.request)
+    ? (operation.firstScanTs ?? operation.txnTs)
+    : undefined;
   for (const [key, value] of answers) {
     const read: KeyReadDetails | null = txn?.buffer.some(([each]) => each === key)
       ? { key, value, source: 'own', version: null, newer: null, pending: null }
       : keyDetails(world, operation, readTime.ts, [key, value]);
     if (read === null) return null;
+    if (since !== undefined) changes.push(...changeSince(world, read, since));
     // For a scan, skip keys that have been absent for a long time, because the request did not ask for them by name.
     if (result.type !== 'scan' || value !== null || relevanceOf(read) > 0) keys.push(read);
   }
   keys.sort((a, b) => relevanceOf(b) - relevanceOf(a));
-  return { ...readTime, keys: keys.slice(0, KEYS_EXPLAINED) };
+  // A key that came or went changes what the scan found, so it matters more than a new value.
+  changes.sort((a, b) => Number(a.does === 'put') - Number(b.does === 'put'));
+  return {
+    ...readTime,
+    keys: keys.slice(0, KEYS_EXPLAINED),
+    ...(changes.length > 0 && { changes: changes.slice(0, KEYS_EXPLAINED) }),
+  };
+}
+
+/** Compares the version that was read with the one that the key had at `ts`. */
+function changeSince(world: World, { key, version }: KeyReadDetails, ts: number): RangeChange[] {
+  if (version === null || version.commitTs <= ts) return [];
+  const rows = versionsOfKey(world, key);
+  const before = rows && versionsIn(rows).find(({ commitTs }) => commitTs <= ts);
+  const existed = (before?.value ?? null) !== null;
+  const { startTs, value } = version;
+  if (value === null) return existed ? [{ key, startTs, does: 'delete' }] : [];
+  return [{ key, startTs, does: existed ? 'put' : 'insert' }];
 }
 
 /** Ranks how much a key's read needs explaining. Zero means that it simply returned the newest version. */
