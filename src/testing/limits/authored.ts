@@ -99,7 +99,8 @@ const CHALLENGE = 'stop-writes';
 
 async function handIn(by: string, ms: number): Promise<string> {
   const { lab } = await playScene(must(LIBRARY.revisions(CHALLENGE).at(-1), CHALLENGE));
-  await runAll(lab, [`wait ${ms}ms`]);
+  // The limit is on time alone, and half an hour of five stores' heartbeats is slow to simulate. The challenge allows four kills.
+  await runAll(lab, [...times(4, (i) => `kill s${i + 1}`), `wait ${ms}ms`]);
   const moment = { recording: lab.conductor.recording(), hash: lab.hash(), build: __BUILD_ID__ };
   return writeHandIn({ challenge: CHALLENGE, by, hints: 0, moment });
 }
