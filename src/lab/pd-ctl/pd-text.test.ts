@@ -1,8 +1,8 @@
-// Tests the output of the commands that show PD's operators, placement rules, limits and unsafe recovery.
+// Tests the output of the commands that show PD's Regions, operators, placement rules, limits and unsafe recovery.
 
 import { expect, test } from 'vitest';
 import { labAfter, type ClusterLab } from '../../testing/harness/drivers/lab-after.ts';
-import { runAll } from '../../testing/harness/drivers/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 
 /** Runs the lines, and returns the output of the last one. */
 async function outputOf(lab: ClusterLab, script: string): Promise<string> {
@@ -59,4 +59,12 @@ test('an unsafe recovery shows its stages in order, each with what the survivor 
   expect(await outputOf(lab, `${unsafe} s1,s3; wait 15s; ${unsafe} show`)).toMatch(
     /CollectReport[^]*ForceLeader.*\n +S2 leads Region 1[^]*S2 demotes[^]*Finished.*$/,
   );
+});
+
+test('a list of Regions says that PD has not heard from the first leader yet', async () => {
+  const lab = await labOf();
+  await lab.until('leader()');
+  for (const line of ['regions', 'region store s1'])
+    expect(await outputOf(lab, line)).toMatch(/^PD knows no Region yet.*`wait 2s`/);
+  expect(await outputOf(lab, 'wait 2s; regions')).toContain('r1 [');
 });

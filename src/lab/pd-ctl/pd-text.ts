@@ -74,8 +74,13 @@ export function storeText({ pd }: World, id: StoreId): string {
   );
 }
 
-export const regionLines = (world: World, ids: readonly RegionId[]): string =>
-  ids.length === 0 ? t('No Region.') : ids.map((id) => regionText(world, id)).join('\n');
+export function regionLines(world: World, ids: readonly RegionId[]): string {
+  if (Object.keys(world.pd.regions).length === 0)
+    return t(
+      'PD knows no Region yet. It learns of each one from its leader’s heartbeat. Let time pass with `wait 2s`, and ask again.',
+    );
+  return ids.length === 0 ? t('No Region.') : ids.map((id) => regionText(world, id)).join('\n');
+}
 
 export function hotText(
   world: World,
