@@ -116,7 +116,8 @@ test('Move money avoids the accounts of Requests, so that it need not start over
 
 test('Why explains a slow transfer under its short name', async () => {
   const lab = await visitor('requests one-account 3/s', 'wait 4s');
-  expect(await lab.run('why traffic')).toMatchObject({
+  const [worst] = lab.world.traffic.seconds.toSorted((a, b) => (b.p99 ?? 0) - (a.p99 ?? 0));
+  expect(await lab.run(`why op ${worst?.slowest}`)).toMatchObject({
     text: expect.stringMatching(/Transaction c\dt\d+(-\d)? came first/),
   });
 });

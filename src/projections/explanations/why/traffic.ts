@@ -4,6 +4,7 @@ import { t } from '../../../language/translate.ts';
 import type { RateLimit } from '../../state/bottleneck.ts';
 import { instantAt, type Query } from '../../topics/journal/search.ts';
 import { bottleneckOf, currentVerdict } from '../../topics/traffic/bottleneck.ts';
+import { typicalRequest } from '../../topics/traffic/example-requests.ts';
 import { hasOnlyRequests, trafficLoad } from '../../topics/traffic/loads.ts';
 import { breakdownOf } from '../../topics/traffic/wait-breakdown.ts';
 import { withoutPeriod } from '../../topics/wording/line.ts';
@@ -22,21 +23,11 @@ import {
 import { lastLoadCommand } from './causes/requests.ts';
 import { whyOperation } from './clients/operation.ts';
 
-/** At the low rates of Requests, a single second may hold only a request that met no obstacle. */
-const SECONDS_COMPARED = 5;
-
-const slowestRequest = ({ traffic }: Query['world']): number | null =>
-  traffic.seconds
-    .filter(({ done }) => done > 0)
-    .slice(-SECONDS_COMPARED)
-    .toSorted((a, b) => (a.p99 ?? 0) - (b.p99 ?? 0))
-    .at(-1)?.slowest ?? null;
-
 export function whyTraffic(query: Query): Explanation {
   const { world } = query;
-  // The diagnosis knows only the stages of raw requests. Under Requests, one slow request shows where the time goes.
-  const slowest = slowestRequest(world);
-  if (slowest !== null && hasOnlyRequests(world)) return whyOperation(query, slowest);
+  // The diagnosis knows only the stages of raw requests. Under Requests, a typical one shows where the time goes.
+  const typical = hasOnlyRequests(world) ? typicalRequest(query) : null;
+  if (typical !== null) return whyOperation(query, typical);
   const measured = bottleneckOf(world);
   // Use the diagnosis on screen, not the latest measurement, so that the explanation matches the headline.
   const verdict = currentVerdict(world);

@@ -32,7 +32,7 @@ export const isBusy = (world: StableWorld): boolean => isHeavy(world) || request
 export const hasOnlyRequests = (world: StableWorld): boolean =>
   world.traffic.demand.rate === requestsOf(world)?.rate;
 
-const MEASURED_SECONDS = { least: 3, most: 5 };
+export const MEASURED_SECONDS = { least: 3, most: 5 };
 
 /**
  * Measures the last few seconds of Requests. Those before the last fault or change are left out, as they would show work

@@ -133,7 +133,8 @@ test('a queue, Typical time and the headline open one breakdown, which leads to 
   expect(page.texts('.why-paused')).toEqual(['Time is paused while you read.']);
   expect(page.texts(LEGEND)[0]).toMatch(/^S1’s queue/);
   await page.click('Trace a slow request');
-  const { slowest } = (await page.lab.state()).traffic.seconds.at(-1)!;
+  const { seconds } = (await page.lab.state()).traffic;
+  const { slowest } = seconds.toSorted((a, b) => (a.p99 ?? 0) - (b.p99 ?? 0)).at(-1)!;
   expect(page.window.location.search).toContain(`trace=op-${slowest}`);
   expect(page.text(page.css('.trace-panel'))).toContain('queue');
 });

@@ -1,0 +1,32 @@
+// Tests what Why and traces say about the typical and the slow transfers of a run in which a leader was killed.
+
+import { beforeAll, expect, test } from 'vitest';
+import { queryOf } from '../../../lab/explain/why-context.ts';
+import type { ClusterLab } from '../../../lab/lab.ts';
+import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { firstVisit } from '../../../testing/harness/drivers/new-user.ts';
+import { plainSpaces, whyOf } from '../../../testing/harness/drivers/why-of.ts';
+import { lengthOf } from '../../topics/trace/spans.ts';
+import { typicalRequestTime } from '../../topics/traffic/loads.ts';
+import { explainedTraceText, explainTrace } from './explained-trace.ts';
+
+let lab: ClusterLab;
+
+beforeAll(async () => {
+  lab = await firstVisit(3);
+  await runAll(lab, ['tune replicas 5', 'wait 3s', 'requests transfers 2/s', 'wait 2300ms']);
+  await runAll(lab, ['kill leader', 'wait 20s']);
+}, 60_000);
+
+/** Returns the trace of each second's slowest transfer, as the console prints it. */
+function traces(): string[] {
+  const query = queryOf(lab.world, lab.journal, lab.conductor.now);
+  return lab.world.traffic.seconds
+    .flatMap(({ slowest }) => slowest ?? [])
+    .map((op) => plainSpaces(explainedTraceText(explainTrace(query, { type: 'operation', op })!)));
+}
+
+test('the typical time is explained by a transfer that took that long', async () => {
+  const { brief } = await whyOf(lab, 'why traffic');
+  expect(lengthOf(brief.trace!)).toBe(typicalRequestTime(lab.world));
+});

@@ -1,0 +1,17 @@
+// Tests the way from the typical time to the trace of a slow request, and back out of that trace.
+
+import { expect, test } from 'vitest';
+import { openPage } from '../../../testing/dom/open-page.ts';
+
+const PHONE = { width: 390, height: 780 };
+
+test('Trace a slow request finds one that is older than the last seconds', async () => {
+  const page = await openPage('?bench&seed=1&storage=memory');
+  await page.run('wait 3s', 'requests transfers 2/s', 'wait 2300ms', 'kill leader', 'wait 14s');
+  const { seconds } = (await page.lab.state()).traffic;
+  const [worst] = seconds.toSorted((a, b) => (b.p99 ?? 0) - (a.p99 ?? 0));
+  await page.click(/^Typical time, /);
+  await page.click('Trace a slow request');
+  expect(page.window.location.search).toContain(`trace=op-${worst!.slowest}`);
+  expect(page.text(page.css('.why-sentence'))).toMatch(/^You killed S\d/);
+});
