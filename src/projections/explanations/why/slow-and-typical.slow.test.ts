@@ -30,3 +30,13 @@ test('the typical time is explained by a transfer that took that long', async ()
   const { brief } = await whyOf(lab, 'why traffic');
   expect(lengthOf(brief.trace!)).toBe(typicalRequestTime(lab.world));
 });
+
+test('a wait that took a small share of the time comes after what took most of it', () => {
+  const summaries = traces().map((text) => text.split('\n')[1]);
+  expect(summaries).toContain(
+    'It took 0.75 s, mostly on the network. c4 waited 0.12 s for a latch.',
+  );
+  expect(summaries).toContain(
+    'You killed S3, the leader, and c3 waited 1.99 s for an answer from S3.',
+  );
+});

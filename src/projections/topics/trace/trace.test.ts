@@ -107,7 +107,9 @@ test('all of a discarded attempt counts as the conflict', async () => {
 
 test('a queued request waits for the one that was running', async () => {
   const lab = await labAfter(`begin as A; put ann 1; commit; ${WAIT_FOR_OPS}`);
-  expect(await whyText(lab, 'op 7')).toMatch(/^You asked c1 to begin transaction A, and c1 waited/);
+  expect(await whyText(lab, 'op 7')).toMatch(
+    /^It took .*, mostly on the network\. You asked c1 to begin transaction A, and c1 waited/,
+  );
   expect(Object.keys((await traceOf(lab, 'txn A')).times)).not.toContain('queue');
 });
 

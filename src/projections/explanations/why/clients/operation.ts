@@ -11,7 +11,7 @@ import { last, type Query, type RecordOf } from '../../../topics/journal/search.
 import { nodeName, timeTaken } from '../../../state/format.ts';
 import { hasFailedCall } from '../../../topics/journal/calls.ts';
 import { partsOf } from '../../../topics/trace/parts.ts';
-import { lengthOf, timeOf } from '../../../topics/trace/spans.ts';
+import { lengthOf, timeOf, within } from '../../../topics/trace/spans.ts';
 import { asSentence, withoutPeriod } from '../../../topics/wording/line.ts';
 import { blameAmong, withEffect, withLongTimeout, type Blame } from '../blame/blame.ts';
 import {
@@ -33,7 +33,7 @@ import {
 import { ledClaim, type WhyClaim } from '../answer/claims.ts';
 import { errorClaims } from '../causes/conflicts.ts';
 import { costliestDelay, ordinaryBlame, releaseBlame } from '../waits/costs.ts';
-import { delayEffect, gapEffect } from '../waits/delay-words.ts';
+import { delayEffect, gapEffect, waitRemarks } from '../waits/delay-words.ts';
 import { tracedOpOf, type Delay, type TracedOp } from '../waits/delays.ts';
 import { explainTopic, type Explanation } from '../blame/explanation.ts';
 import { whyFailed } from './failures.ts';
@@ -58,6 +58,7 @@ import {
   undelayedWords,
   distanceWords,
   hasReplicated,
+  largerShareWords,
   roundTripWords,
   shareWords,
 } from './time-words.ts';
@@ -373,10 +374,17 @@ function explainDelay(query: Query, traced: TracedOp): OpFinding | null {
   );
   claims.push(...backlogs.flatMap((each) => each.claims ?? []));
   if (reason === null) claims.push({ type: 'cannot-tell', isKept: delay.cost !== 'unknown' });
+  // A Region without a leader also costs the calls that time out, so count every wait during that gap.
+  const lost = gap === null ? time : Math.max(time, timeOf(within(delays, gap)));
+  const lead = isOk ? largerShareWords(trace, lost) : null;
   return {
-    reason: reason ?? simpleReason(t('{effect}, and Loom cannot tell why', { effect })),
+    reason: {
+      ...(reason ?? simpleReason(t('{effect}, and Loom cannot tell why', { effect }))),
+      ...(lead !== null && { lead }),
+    },
     grounds: deviation === null ? reasonsOf(query, traced, delay) : undefined,
     remarks: [
+      gap === null ? waitRemarks(traced.trace, delay) : [],
       upcomingLockWords(query, traced) ?? releaseWords(query, traced) ?? [],
       backlogs.map(({ sentence }) => sentence),
       plainWriteRemarks(query, traced),

@@ -2,11 +2,13 @@
 
 import { t } from '../../../../language/translate.ts';
 import { zoneIn, zoneTiming } from '../../../../sim/geography.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
 import type { Query } from '../../../topics/journal/search.ts';
 import { counted, duration, listed, nodeName, timeTaken } from '../../../state/format.ts';
 import { callsIn, leavesOf, partsOf } from '../../../topics/trace/parts.ts';
 import { lengthOf, timeOf } from '../../../topics/trace/spans.ts';
 import type { Trace } from '../../../topics/trace/trace.ts';
+import { asSentence } from '../../../topics/wording/line.ts';
 import type { TracedOp } from '../waits/delays.ts';
 import { withZonesAt } from '../causes/past-zones.ts';
 import { servingsOf } from './servers.ts';
@@ -26,6 +28,15 @@ export function shareWords(trace: Trace): string {
     '{took}, {share, select, all {all} nearly {nearly all} other {mostly}} {cost, select, network {on the network} disk {on disks} cpu {on processors} idle {between its requests} conflict {in discarded attempts} other {{part}}}',
     { took, share, cost: largest.cost, part: largest.label },
   );
+}
+
+/** Says where most of the time went, if the blamed wait took less than a third and would mislead as the whole answer. */
+export function largerShareWords(trace: Trace, wait: Micros): string | null {
+  const total = lengthOf(trace);
+  if (3 * wait >= total) return null;
+  return partsOf(trace).some(({ time }) => 2 * time > total)
+    ? asSentence(shareWords(trace))
+    : t('It took {time}, spread over several things.', { time: timeTaken(total) });
 }
 
 /** Reports the time spent on cross-zone messages, excluding any that took longer than the distance accounts for. */

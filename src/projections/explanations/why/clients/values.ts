@@ -127,7 +127,10 @@ function withLead(
   const { brief } = usual;
   const isLeadEnough =
     brief.reason.root.kind === 'none' || blamedClient(brief.reason) === traced.client;
-  const reason = { ...brief.reason, ...leadOf(words), isLeadEnough };
+  const opening = leadOf(words);
+  // The usual reason can have a lead of its own, which says what took more time than the wait that it blames.
+  const lead = paragraph([opening.lead ?? null, isLeadEnough ? null : (brief.reason.lead ?? null)]);
+  const reason = { ...brief.reason, ...opening, lead, isLeadEnough };
   const remarks = isLeadEnough ? [reasonSentence(brief.reason), ...brief.remarks] : brief.remarks;
   const time = timeTaken(lengthOf(traced.trace));
   const both = paragraph([

@@ -4,10 +4,11 @@ import { t } from '../../../../language/translate.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import { hasManyRegions } from '../../../topics/cluster/selectors.ts';
 import type { Query } from '../../../topics/journal/search.ts';
-import { duration, nameIn, shown } from '../../../state/format.ts';
+import { duration, nameIn, nodeName, shown } from '../../../state/format.ts';
+import { leavesOf } from '../../../topics/trace/parts.ts';
 import { awaitedWords } from '../../../topics/trace/span-words.ts';
 import { lengthOf } from '../../../topics/trace/spans.ts';
-import type { SpanCost, WaitReason } from '../../../topics/trace/trace.ts';
+import type { SpanCost, Trace, WaitReason } from '../../../topics/trace/trace.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import type { LeaderGap } from '../replicas/leader-gaps.ts';
 import type { PathSegment } from './path-segments.ts';
@@ -88,6 +89,18 @@ export function delayEffect({ world }: Query, segment: PathSegment, time: string
     time,
     awaited: write ?? AWAITED[cost]?.(name) ?? awaitedWords(cost as WaitReason),
   });
+}
+
+/** Says what the name of the blamed wait does not tell a newcomer. */
+export function waitRemarks(trace: Trace, { cost, client }: PathSegment): string[] {
+  if (cost === 'latch')
+    return [t('A latch is a short-lived lock that makes the writes to one key take turns.')];
+  const hasRetried = leavesOf(trace).some(
+    (leaf) => leaf.cost === cost && leaf.facts.error === 'timed-out',
+  );
+  return cost === 'answer' && hasRetried
+    ? [t('That includes the time that {client} spent retrying.', { client: nodeName(client) })]
+    : [];
 }
 
 /** Describes one delay in a trace as a sentence. For a slow message or write, it names the link or disk. */
