@@ -10,6 +10,7 @@ import type {
 } from 'react';
 import { t } from '../../language/translate.ts';
 import { duration } from '../../projections/state/format.ts';
+import { isWait, longestWaitIn } from '../../projections/topics/trace/parts.ts';
 import { partsText, timedParts } from '../../projections/topics/trace/trace-text.ts';
 import type { SpanCost, SpanKind, Trace } from '../../projections/topics/trace/trace.ts';
 import type { Micros } from '../../tikv/ids.ts';
@@ -52,17 +53,11 @@ interface AnySpan extends DrawnSpan<AnySpan> {}
 
 const isSolid = (key: SpanKind | SpanCost): boolean => key === 'disk' || key === 'cpu';
 
-const isWait = (cost: SpanCost | null | undefined): cost is SpanCost =>
-  cost !== undefined && cost !== null && cost !== 'network' && !isSolid(cost);
-
-const waitsIn = ({ cost, children }: AnySpan): SpanCost[] =>
-  isWait(cost) ? [cost] : children.flatMap(waitsIn);
-
-/** Returns the key for a span's color. A wait or a group of retries is colored by the first thing that it waited for. */
+/** Returns the key for a span's color. A wait or a group of retries is colored by what it waited for longest. */
 function colorKeyOf(span: AnySpan): SpanKind | SpanCost {
   const { kind } = span;
   if (kind !== 'wait' && kind !== 'retries') return kind;
-  return waitsIn(span)[0] ?? kind;
+  return longestWaitIn([span])?.cost ?? kind;
 }
 
 const percent = (share: number): string => `${100 * share}%`;

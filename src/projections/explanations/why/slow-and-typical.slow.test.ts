@@ -40,3 +40,10 @@ test('a wait that took a small share of the time comes after what took most of i
     'You killed S3, the leader, and c3 waited 1.99 s for an answer from S3.',
   );
 });
+
+test('no row has the name of a wait but another length', () => {
+  const text = traces().find((each) => each.includes('waiting for an answer 1,995 ms'));
+  expect(text).toContain('That includes the time that c3 spent retrying.');
+  expect(text).toMatch(/2,097 ms +Retries: mostly waiting for an answer/);
+  expect(text).toMatch(/1,898 ms +No answer yet/);
+});

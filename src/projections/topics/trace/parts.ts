@@ -2,7 +2,7 @@
 
 import { costLabel } from './span-words.ts';
 import { timeOf } from './spans.ts';
-import type { SpanCost, Trace, TracePart, TraceSpan } from './trace.ts';
+import type { SpanCost, Trace, TracePart, TraceSpan, WaitReason } from './trace.ts';
 
 export type LeafSpan = TraceSpan & { readonly cost: SpanCost };
 
@@ -22,6 +22,25 @@ export function partsOf(trace: Pick<Trace, 'spans'>): TracePart[] {
     label: costLabel(cost),
     time: timeOf(leaves.filter((leaf) => leaf.cost === cost)),
   }));
+}
+
+export const isWait = (cost: SpanCost | null | undefined): cost is WaitReason =>
+  cost !== undefined && cost !== null && !['network', 'disk', 'cpu'].includes(cost);
+
+interface CostedSpan extends Pick<TraceSpan, 'from' | 'to' | 'isDeciding'> {
+  readonly cost?: SpanCost | null;
+  readonly children: readonly CostedSpan[];
+}
+
+const waitsIn = (span: CostedSpan): CostedSpan[] =>
+  isWait(span.cost) ? [span] : span.children.filter((each) => each.isDeciding).flatMap(waitsIn);
+
+/** Returns the kind of wait that took the most time in these spans. It gives their group its name and its color. */
+export function longestWaitIn(spans: readonly CostedSpan[]): Omit<TracePart, 'label'> | undefined {
+  const waits = spans.flatMap(waitsIn);
+  return [...new Set(waits.flatMap(({ cost }) => cost ?? []))]
+    .map((cost) => ({ cost, time: timeOf(waits.filter((each) => each.cost === cost)) }))
+    .toSorted((a, b) => b.time - a.time)[0];
 }
 
 /** Returns the RPC spans on the critical path, oldest first. An RPC is a span with two nodes and no cost of its own. */

@@ -8,7 +8,7 @@ import { instantAt, last, type Query, type Interval, having } from '../journal/s
 import { shown } from '../../state/format.ts';
 import { txnName } from '../transactions/txn-words.ts';
 import { blockingPeriodOf } from './lock-period.ts';
-import { leavesOf } from './parts.ts';
+import { leavesOf, longestWaitIn } from './parts.ts';
 import { costLabel } from './span-words.ts';
 import { groupOf, lengthOf, timeOf, within } from './spans.ts';
 import type { SpanCost, SpanFacts, TraceSpan, WaitReason } from './trace.ts';
@@ -137,8 +137,8 @@ function withRetries(query: Query, rows: readonly PathRow[]): PathRow[] {
     );
     if (!hasWaited) return run;
     let reason: RetryReason | null = null;
-    const waits: WaitReason[] = [];
-    const children = run.map(({ span, coming }) => {
+    const children = run.map(({ span: original, coming }) => {
+      const span = withSilenceNamed(original);
       if (span.kind === 'failed') reason = reasonFor(query, span, reason);
       // Another error is on its way. Check the reason again, because the Region may have lost its leader by now.
       else if (coming && reason?.wait === 'route')
@@ -150,7 +150,6 @@ function withRetries(query: Query, rows: readonly PathRow[]): PathRow[] {
       // A store that never answers is not a routing problem, even if a redirect led the client there.
       if (reason.wait === 'route' && isUnanswered(span)) return span;
       const { wait, facts } = reason;
-      waits.push(wait);
       // If a call timed out, or a store held it before refusing it, its child spans already show where it was stuck.
       const isHeld = span.children.some(
         ({ kind, cost }) => kind === 'wait' && cost !== 'answer' && cost !== 'pd',
@@ -162,11 +161,31 @@ function withRetries(query: Query, rows: readonly PathRow[]): PathRow[] {
     const [only] = children;
     const isAsking = run[0]?.isAsking === true;
     if (only !== undefined && children.length === 1) return [{ span: only, isAsking }];
-    const wait = waits.includes('leader') ? 'leader' : (waits[0] ?? 'backoff');
-    const label = t('Retries: {part}', { part: costLabel(wait) });
+    const label = retriesLabel(children);
     const count = run.filter(({ span }) => span.kind === 'failed').length;
     const where = t('{count, plural, one {# failed call} other {# failed calls}}', { count });
     return [{ span: groupOf(children, { kind: 'retries', label, where }), isAsking }];
+  });
+}
+
+/** Renames the rows in which a call goes unanswered. They are only parts of a wait, so they must not bear its name. */
+const withSilenceNamed = (call: TraceSpan): TraceSpan => ({
+  ...call,
+  children: call.children.map((each) =>
+    each.kind === 'wait' && (each.cost === 'answer' || each.cost === 'pd')
+      ? { ...each, label: t('No answer yet') }
+      : each,
+  ),
+});
+
+/** Names a group of retries after its longest wait, and says so if the group is longer than that wait. */
+function retriesLabel(spans: readonly TraceSpan[]): string {
+  const { cost = 'backoff', time = 0 } = longestWaitIn(spans) ?? {};
+  const total = timeOf(spans);
+  const share = time === total ? 'all' : 2 * time > total ? 'most' : 'some';
+  return t('Retries: {share, select, all {} most {mostly } other {partly }}{part}', {
+    share,
+    part: costLabel(cost),
   });
 }
 

@@ -15,3 +15,12 @@ test('Trace a slow request finds one that is older than the last seconds', async
   expect(page.window.location.search).toContain(`trace=op-${worst!.slowest}`);
   expect(page.text(page.css('.why-sentence'))).toMatch(/^You killed S\d/);
 });
+
+test('a group of retries has the color of its longest wait', async () => {
+  const page = await openPage('?bench=trace&seed=1&storage=memory');
+  await page.run('wait 3s', 'put ann 1', 'wait 1s', 'put ann 2');
+  await page.run('wait 170ms', 'kill leader');
+  await page.run('wait 5s');
+  expect(page.texts('.trace-bar-legend > span').join()).toContain('waiting for a majority');
+  expect(page.css('[data-kind=retries] .span-bar').getAttribute('data-tone')).toBe('fault');
+});
