@@ -4,7 +4,7 @@ import type { TraceSubject } from '../../projections/explanations/why/explained-
 import { addressOfView, type ViewName } from '../../projections/pictures/views/names.ts';
 import { pushRoute, routeNow } from '../navigation/navigate.ts';
 import { isOnBench, routeKindOf } from '../navigation/route.ts';
-import { DESELECTED, setViewer } from '../state/selection/viewer-store.ts';
+import { DESELECTED, setViewer, useViewer } from '../state/selection/viewer-store.ts';
 import { showSide } from '../state/selection/panels.ts';
 
 /** Switches to a view and sets the route's `trace`. The side panel explains that trace in every view. */
@@ -23,4 +23,8 @@ export function openTrace(subject: TraceSubject): void {
   showSide('now');
 }
 
-export const closeTrace = (): void => showWithTrace(null, undefined);
+/** Closes the trace. A user who has meanwhile switched to another view stays there. */
+export function closeTrace(): void {
+  const { view } = useViewer.getState();
+  showWithTrace(view === 'trace' ? null : view, undefined);
+}

@@ -24,3 +24,15 @@ test('a group of retries has the color of its longest wait', async () => {
   expect(page.texts('.trace-bar-legend > span').join()).toContain('waiting for a majority');
   expect(page.css('[data-kind=retries] .span-bar').getAttribute('data-tone')).toBe('fault');
 });
+
+test('closing a trace on a phone keeps the view, and closes the sheet', async () => {
+  const page = await openPage('?bench&seed=1&storage=memory', { size: PHONE });
+  await page.run('wait 3s', 'requests transfers 2/s', 'wait 5s');
+  await page.click(/^Typical time, /);
+  await page.click('Trace a slow request');
+  await page.click(page.css('.view-menu'));
+  await page.click(/^Transactions/, { role: 'menuitemradio' });
+  await page.click('Close the trace');
+  expect(page.text(page.css('.view-menu'))).toBe('Transactions');
+  expect(page.texts('.bench-headline')).toHaveLength(1);
+});

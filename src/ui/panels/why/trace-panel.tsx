@@ -12,7 +12,7 @@ import { unbroken } from '../../drawing/words.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { routeKindOf, tracedIn } from '../../navigation/route.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
-import { showSide } from '../../state/selection/panels.ts';
+import { closeSide, showSide } from '../../state/selection/panels.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
 import { useView } from '../../state/view/use-view.ts';
@@ -95,6 +95,8 @@ export function TraceLayer(): null {
       const route = routeNow();
       if (tracedIn(route) !== undefined) return;
       source.lookBack.restore(source.history === history ? cameFrom : null);
+      // The trace opened a phone's sheet, which would go on hiding the actions and the timeline.
+      closeSide('now');
       const isWanted = route.screen === 'bench' && route.view === 'trace';
       if (!isWanted && useViewer.getState().view === 'trace') setViewer({ view: null });
     };
