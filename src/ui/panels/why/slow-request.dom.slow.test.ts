@@ -36,3 +36,10 @@ test('closing a trace on a phone keeps the view, and closes the sheet', async ()
   expect(page.text(page.css('.view-menu'))).toBe('Transactions');
   expect(page.texts('.bench-headline')).toHaveLength(1);
 });
+
+test('on a phone, the headline names what opens behind it', async () => {
+  const page = await openPage('?bench&seed=1&storage=memory', { size: PHONE });
+  expect(page.texts('.bench-headline small')).toEqual(['Events']);
+  await page.click(page.css('.bench-headline'));
+  expect(page.has('All events')).toBe(true);
+});

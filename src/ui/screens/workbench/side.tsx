@@ -98,8 +98,9 @@ function Headline() {
   const view = useView();
   const isOwnCluster = useScene(({ scene, watched }) => scene === null && watched === null);
   const isTrace = isOwnCluster && view === 'trace';
-  const hasStep =
-    isOwnCluster && view !== 'calls' && view !== 'trace' && VIEW_PARTS[view].Panel === undefined;
+  const hasOwnPanel = view === 'calls' || view === 'trace' || VIEW_PARTS[view].Panel !== undefined;
+  const hasStep = isOwnCluster && !hasOwnPanel;
+  const hasEvents = useRoute(tracedIn) === undefined && !hasOwnPanel && view !== 'steps';
   return (
     <aside className="bench-side" aria-label={t('Side panel')}>
       <button
@@ -110,7 +111,10 @@ function Headline() {
       >
         <strong>{isTrace ? <TraceQuestion /> : what}</strong>
         {then !== null && !isTrace && <span>{then}</span>}
-        <Icon name="down" />
+        <small>
+          {hasEvents ? t('Events') : t('Details')}
+          <Icon name="down" />
+        </small>
       </button>
       {hasStep && (
         <div className="bench-step">
