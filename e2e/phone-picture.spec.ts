@@ -120,3 +120,18 @@ test('a notice with several buttons stays clear of the actions, although the scr
   const actions = await page.getByRole('region', { name: 'Try' }).boundingBox();
   expect(button!.y + button!.height).toBeLessThanOrEqual(actions!.y);
 });
+
+test.describe('on a phone of 390×780', () => {
+  test.use({ viewport: { width: 390, height: 780 } });
+
+  test('Tune leaves Play on the screen, and an arrow points to the stores that do not fit', async ({
+    page,
+  }) => {
+    await openBench(page, 3, ['put ann 1', 'wait 1s', 'tune replicas 5', 'wait 5s']);
+    await page.locator('.tune-button').click();
+    await expect.soft(page.locator('.deck .transport')).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('.cluster-more')).toBeVisible();
+    await page.locator('.cluster-scroll').evaluate((box) => box.scrollTo(0, box.scrollHeight));
+    await expect(page.locator('.cluster-more')).toBeHidden();
+  });
+});

@@ -22,6 +22,7 @@ import type { LayoutSpace, PicturePlan } from './layout/layout.ts';
 import type { PictureOptions } from './parts/picture-options.ts';
 import type { OpenColumns, PictureShape } from './parts/picture-shape.ts';
 import { planRing } from './ring/ring-layout.ts';
+import { MoreBelow } from './more-below.tsx';
 import { RING } from './ring/ring-stores.tsx';
 import { useAttention, type Attention } from './use-attention.ts';
 import { useControl } from './use-control.ts';
@@ -91,6 +92,7 @@ export const ClusterPicture = memo(function ClusterPicture(
     from,
     to,
   ]);
+  const full = planned?.plan.height ?? 0;
   return (
     <>
       {tools && (
@@ -100,7 +102,7 @@ export const ClusterPicture = memo(function ClusterPicture(
         ref={element}
         className="cluster-scroll"
         style={{ height: px(height) }}
-        data-y={(planned !== null && planned.plan.height > height) || undefined}
+        data-y={full > height || undefined}
         onKeyDown={keyboard.onKeyDown}
         onBlur={({ currentTarget, relatedTarget }) =>
           currentTarget.contains(relatedTarget) || keyboard.leave()
@@ -122,6 +124,7 @@ export const ClusterPicture = memo(function ClusterPicture(
           />
         )}
       </div>
+      {full > height && <MoreBelow scroller={element} height={height} full={full} />}
     </>
   );
 });
