@@ -134,4 +134,14 @@ test.describe('on a phone of 390×780', () => {
     await page.locator('.cluster-scroll').evaluate((box) => box.scrollTo(0, box.scrollHeight));
     await expect(page.locator('.cluster-more')).toBeHidden();
   });
+
+  test('a transaction’s mode is whole beside four clients', async ({ page }) => {
+    await openBench(page, 3, ['requests transfers', 'wait 5s']);
+    await page.locator('.view-menu').click();
+    await page.getByRole('menuitemradio', { name: /^Transactions/ }).click();
+    await page.locator('.steps-turn').getByRole('button', { name: 'c2', exact: true }).click();
+    const mode = page.locator('.step-mode .ellipsis');
+    await expect(mode).toContainText('c2');
+    expect(await mode.evaluate((text) => text.scrollWidth - text.clientWidth)).toBe(0);
+  });
 });
