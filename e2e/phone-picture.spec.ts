@@ -144,4 +144,21 @@ test.describe('on a phone of 390×780', () => {
     await expect(mode).toContainText('c2');
     expect(await mode.evaluate((text) => text.scrollWidth - text.clientWidth)).toBe(0);
   });
+
+  test('a long notice has its buttons below its text', async ({ page, context }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await openBench(
+      page,
+      3,
+      Array.from({ length: 60 }, (_, i) => `put key${i * 7919} ${i * 104729}`),
+    );
+    await fromShareMenu(page, /link/i);
+    await expect(noticeBar(page)).toContainText('Copied a link');
+    // Shorter labels, as in Chinese, fit beside the text on a narrower phone.
+    for (const width of [390, 430, 470, 510]) {
+      await page.setViewportSize({ width, height: 780 });
+      const words = await noticeBar(page).locator('.notice-words').boundingBox();
+      expect(words!.width).toBeGreaterThanOrEqual(220);
+    }
+  });
 });
