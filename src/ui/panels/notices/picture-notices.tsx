@@ -49,7 +49,7 @@ function usePastOr(newest: PageNotice | undefined): BarContent {
   const { phone } = useScreenKind();
   const winRecord = useAttempt(({ winningRecord }) => winningRecord);
   const isWin = useFromSource(
-    ({ looking }) => winRecord !== null && looking?.records === winRecord + 1,
+    ({ lookBack }) => winRecord !== null && lookBack.isAtRecord(winRecord),
   );
   const isPast = isReplaying !== undefined;
   const step = useWhyMarks(({ marks }) => marks?.current ?? null);

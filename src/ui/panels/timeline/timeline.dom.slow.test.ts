@@ -1,6 +1,7 @@
 // Tests the timeline in the page: the playhead, stepping, speed, Run until, and the rows for writes and traffic.
 // @ci
 import { expect, test } from 'vitest';
+import { recordsAfterStep, recordsBeforeStep } from '../../../projections/fold/whole-steps.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { lostLeader } from '../../../testing/dom/lost-leader.ts';
@@ -67,24 +68,25 @@ test('time steps by one event or to a notable one, in both directions', async ()
     return Number(page.css('.clock').title.replaceAll(/\D/g, ''));
   };
   const present = event();
+  const { records } = await page.lab.events();
+  const before = recordsBeforeStep(records, present - 1);
 
   await page.click('Go back one event');
-  expect(event()).toBe(present - 1);
+  expect(event()).toBe(before);
   await page.press(',');
-  expect(event()).toBe(present - 2);
+  expect(event()).toBe(recordsBeforeStep(records, before - 1));
   await page.press('.');
-  expect(event()).toBe(present - 1);
+  expect(event()).toBe(before);
 
   await page.drag(page.css('.timeline-scrub'), [xOf(page, 4), 50]);
   await page.press('n');
-  const { records } = await page.lab.events();
   const campaign = records.find(
     (each) => each.at > 3e6 && each.event.type === 'raft/became-candidate',
   );
-  expect(event()).toBe(campaign!.n + 1);
+  expect(event()).toBe(recordsAfterStep(records, campaign!.n));
   await page.press('n');
   await page.press('{Shift>}N{/Shift}');
-  expect(event()).toBe(campaign!.n + 1);
+  expect(event()).toBe(recordsAfterStep(records, campaign!.n));
 
   await page.press('{End}');
   await page.click('Go forward one event');

@@ -32,8 +32,11 @@ export function WinningMoment({ moment }: { readonly moment: Challenge['moment']
       if (useViewer.getState().view === figure) setViewer({ view: null });
     };
   }, [figure]);
-  const shown = useSyncExternalStore(source.subscribe, () => source.looking?.records);
-  if (record === null || shown === record + 1) return null;
+  const isShown = useSyncExternalStore(
+    source.subscribe,
+    () => record !== null && source.lookBack.isAtRecord(record),
+  );
+  if (record === null || isShown) return null;
   return (
     <Button look="link" onClick={() => source.lookBack.toRecord(record)}>
       {t('Show the winning moment')}

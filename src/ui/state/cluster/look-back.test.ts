@@ -2,6 +2,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest';
 import { foldRecord } from '../../../projections/fold/fold.ts';
+import { recordsBeforeStep } from '../../../projections/fold/whole-steps.ts';
 import { listRecord, newEventList } from '../../../projections/explanations/events/event-list.ts';
 import { newWorld } from '../../../projections/state/world.ts';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
@@ -64,14 +65,16 @@ describe('looking back', () => {
     expect(lookBack.looking).toBeNull();
   });
 
-  test('steps back and forward by one record, and shows the world after that record', () => {
+  test('steps back and forward by one step, and shows the world after that step', () => {
+    const last = recordsBeforeStep(records, records.length - 1);
     lookBack.step(-1);
     lookBack.frame(0);
-    expect(lookBack.looking?.records).toBe(records.length - 1);
+    expect(lookBack.looking?.records).toBe(last);
     lookBack.step(-1);
     lookBack.frame(0);
     const expected = newWorld();
-    for (const record of records.slice(0, -2)) foldRecord(expected, record);
+    for (const record of records.slice(0, recordsBeforeStep(records, last - 1)))
+      foldRecord(expected, record);
     expect(lookBack.looking?.world).toEqual(expected);
     lookBack.step(1);
     lookBack.frame(0);
@@ -86,7 +89,15 @@ describe('looking back', () => {
     lookBack.step(-1);
     lookBack.frame(16);
     const until = records.filter(({ at }) => at <= NOW - 1_100_000).length;
-    expect(lookBack.looking?.records).toBe(until - 1);
+    expect(lookBack.looking?.records).toBe(recordsBeforeStep(records, until - 1));
+  });
+
+  test('never shows a command without its effect, also if a link asks for that', () => {
+    const killed = records.findIndex(({ event }) => event.type === 'node/killed');
+    lookBack.restore({ at: 12_528_578, records: killed });
+    lookBack.frame(0);
+    expect(lookBack.looking?.world.nodes['s1']?.status).toBe('down');
+    expect(lookBack.isAtRecord(killed - 1)).toBe(true);
   });
 
   test('replays at the current speed, and ends in the present', () => {

@@ -3,6 +3,7 @@
 
 import { countWhile } from '../../../base/sorted.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
+import { recordsAfterStep, recordsBeforeStep } from '../../../projections/fold/whole-steps.ts';
 import { WorldHistory, recordsUntil } from '../../../projections/fold/world-history.ts';
 import type { ListLine } from '../../../projections/topics/wording/line.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -13,7 +14,7 @@ import { advanceReplay, type ReplayPart } from './replay-pace.ts';
 /** The state shown while the user views the past. */
 export interface PastView {
   readonly at: Micros;
-  /** The number of journal records up to this point. */
+  /** The number of journal records up to this point. It never splits a step, so an action starts from exactly this world. */
   readonly records: number;
   readonly world: World;
   /** Whether the past is playing forward toward the present. */
@@ -125,12 +126,17 @@ export class LookBack {
     this.#request({ at: Math.max(Math.round(at), this.begins()), records: null });
   }
 
-  /** Moves to the moment right after the journal record with this number. */
+  /** Moves to the moment right after the step that wrote the journal record with this number. */
   toRecord(n: number): void {
     const kept = this.#session.kept();
     const record = kept[n - (kept[0]?.n ?? 0)];
     if (record === undefined || n + 1 < this.#firstCount()) return this.to(this.begins());
-    return this.#request({ at: record.at, records: n + 1 });
+    return this.#request({ at: record.at, records: recordsAfterStep(kept, n) });
+  }
+
+  /** Whether the moment on the screen is the one that `toRecord` shows for this record. */
+  isAtRecord(n: number): boolean {
+    return this.looking?.records === recordsAfterStep(this.#session.kept(), n);
   }
 
   /** Returns to a position that was shown before, possibly in another browser. Null is the present. */
@@ -148,13 +154,14 @@ export class LookBack {
     this.to((this.targetAt ?? this.#session.shownAt()) + micros);
   }
 
-  /** Moves one record back or forward. */
+  /** Moves back or forward by one step of the simulator. */
   step(direction: 1 | -1): void {
     const kept = this.#session.kept();
     const newest = (kept.at(-1)?.n ?? -1) + 1;
     const cut = this.#pending ?? this.looking;
     const shown = cut === null ? newest : (cut.records ?? recordsUntil(kept, cut.at));
-    const count = shown + direction;
+    const count =
+      direction === 1 ? recordsAfterStep(kept, shown) : recordsBeforeStep(kept, shown - 1);
     if (count >= newest) return this.backToNow();
     if (count < Math.max(1, this.#firstCount())) return undefined;
     return this.toRecord(count - 1);
@@ -260,7 +267,8 @@ export class LookBack {
     // Clamp to the oldest retained record, because records may have been dropped since this position was requested.
     const begins = this.#past.begins(kept);
     if (begins === null) return this.backToNow();
-    const count = Math.max(records ?? recordsUntil(kept, at), begins.records);
+    const asked = Math.max(records ?? recordsUntil(kept, at), begins.records);
+    const count = recordsAfterStep(kept, asked - 1);
     const world = this.#past.worldAfter(kept, count, this.looking?.world ?? null);
     this.looking = { at: Math.max(at, begins.at), records: count, world, replaying };
     this.#changed();
