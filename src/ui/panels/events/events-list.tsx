@@ -96,7 +96,7 @@ function ChosenLine({ line, selection }: Chosen) {
     >
       <p className="ellipsis">{lineText(line)}</p>
       <WhyButton selection={selection} />
-      <Button look="small" onClick={() => showMoment(live, line.at)}>
+      <Button look="small" onClick={() => showMoment(live, line.at, line.n)}>
         {t('Go there')}
       </Button>
       {selection.type !== 'event' && (

@@ -4,6 +4,7 @@ import { useState, type CSSProperties, type ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Claim } from '../../../projections/explanations/narrator/narration.ts';
 import { storyOf, type StoryRow } from '../../../projections/explanations/story/story.ts';
+import { recordsBeforeStep } from '../../../projections/fold/whole-steps.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import { showMoment } from '../../actions/show-moment.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
@@ -14,7 +15,13 @@ import { canUndo, undoAction } from '../../actions/undo.ts';
 import { Button } from '../../components/button.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { withCommandKey } from '../../navigation/keys.ts';
-import { useIsPast, useLive, useLiveModel, usePastView } from '../../state/cluster/live.ts';
+import {
+  type Live,
+  useIsPast,
+  useLive,
+  useLiveModel,
+  usePastView,
+} from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
 import { useBrokenInvariants } from '../../state/view/use-violations.ts';
@@ -54,16 +61,28 @@ function keysOf(rows: readonly StoryRow[]): string[] {
   return oldestFirst.toReversed();
 }
 
+/** Shows a row's moment. If a later row shares its instant, that moment ends before the later row's step. */
+function showRow(live: Live, { at, record }: StoryRow, rows: readonly StoryRow[]): void {
+  if (record === null) return showMoment(live, at);
+  const next = rows.findLast((row) => row.at === at && (row.record ?? 0) > record)?.record ?? null;
+  if (next === null) return showMoment(live, at);
+  const beforeNext = recordsBeforeStep(live.session.kept(), next) - 1;
+  return showMoment(live, at, Math.max(record, beforeNext));
+}
+
 /** `claims` are the facts that the headline above already reports, which the list leaves out. */
 export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): ReactNode {
   const live = useLive();
   // Omit nothing while viewing the past, or a clicked row would vanish as soon as the headline repeated it.
   const rows = useStory(useIsPast() ? undefined : claims);
-  const shownAt = usePastView()?.at;
+  const past = usePastView();
+  const shownAt = past?.at ?? live.source.liveAt();
+  const isLater = ({ at, record }: StoryRow): boolean =>
+    past !== null && (at === past.at ? (record ?? 0) >= past.records : at > past.at);
   const [chosen, setChosen] = useState<number | null>(null);
   const current =
-    rows.find(({ at, record }) => record === chosen && at === (shownAt ?? live.source.liveAt())) ??
-    rows.find(({ at }) => shownAt !== undefined && at <= shownAt);
+    rows.find((row) => row.record === chosen && row.at === shownAt && !isLater(row)) ??
+    rows.find((row) => past !== null && !isLater(row));
   const newest = newestUserRow(rows);
   const keys = keysOf(rows);
   if (rows.length === 0) return <p className="panel-empty">{t('Nothing has happened yet.')}</p>;
@@ -76,9 +95,12 @@ export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): R
           key={keys[i]}
           row={row}
           isCurrent={row === current}
-          isLater={shownAt !== undefined && row.at > shownAt}
+          isLater={isLater(row)}
           isNewest={row === newest}
-          onChoose={() => setChosen(row.record)}
+          onChoose={() => {
+            setChosen(row.record);
+            showRow(live, row, rows);
+          }}
         />
       ))}
     </ol>
@@ -87,10 +109,14 @@ export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): R
 
 /** Shows only the latest action, to keep its “Undo” and “What if” buttons available when the full list is hidden. */
 export function NewestAction(): ReactNode {
-  const row = newestUserRow(useStory());
+  const live = useLive();
+  const rows = useStory();
+  const row = newestUserRow(rows);
   return (
     <ol className="story newest-action" aria-label={t('Story')}>
-      {row !== undefined && <Row row={row} isCurrent={false} isNewest />}
+      {row !== undefined && (
+        <Row row={row} isCurrent={false} isNewest onChoose={() => showRow(live, row, rows)} />
+      )}
     </ol>
   );
 }
@@ -103,7 +129,7 @@ interface RowProps {
   readonly isLater?: boolean;
   /** Whether this is the user's latest action. */
   readonly isNewest: boolean;
-  readonly onChoose?: () => void;
+  readonly onChoose: () => void;
 }
 
 function subjectOf({ op, record, item }: StoryRow): WhyTarget | null {
@@ -119,10 +145,6 @@ function Row({ row, isCurrent, isLater, isNewest, onChoose }: RowProps): ReactNo
   const firstCommand = own[0] && { at, command: own[0] };
   // A write's headline often replaces that of a catch-up at once, so its row is the lasting way to the reason.
   const subject = isCurrent || row.item?.type === 'caught-up' ? subjectOf(row) : null;
-  const jump = (): void => {
-    onChoose?.();
-    showMoment(live, at);
-  };
   return (
     <li data-kind={kind} data-later={isLater || undefined} aria-current={isCurrent || undefined}>
       {/* The text is outside the button, so that the links can share its last line. */}
@@ -130,12 +152,12 @@ function Row({ row, isCurrent, isLater, isNewest, onChoose }: RowProps): ReactNo
         type="button"
         className="story-moment"
         aria-label={paragraph([shortClock(at), text])}
-        onClick={jump}
+        onClick={onChoose}
       >
         <time>{shortClock(at)}</time>
       </button>
       <div>
-        <span className="story-words" aria-hidden="true" onClick={jump}>
+        <span className="story-words" aria-hidden="true" onClick={onChoose}>
           {unbroken(text)}
         </span>
         <span className="story-links">
