@@ -50,16 +50,19 @@ export const moveWords = ({ back }: Direction): string =>
   back ? t('Move {amount} back', { amount: AMOUNT }) : t('Move {amount}', { amount: AMOUNT });
 
 /** Moves money from the first account to the second, or back once the first is empty. The speed is unchanged. */
-export async function startTransfer(
-  { session, source }: Live,
-  client: NodeId,
-  keys = pinsNow(),
-): Promise<void> {
+export async function startTransfer(live: Live, client: NodeId, keys = pinsNow()): Promise<void> {
+  const { source } = live;
   const direction = directionOf(bankOf(source.world, source.shownAt(), keys));
-  if (direction === null) return;
-  const { from, to } = direction;
+  if (direction !== null) await sendTransfer(live, client, { ...direction, amount: AMOUNT });
+}
+
+export async function sendTransfer(
+  { session }: Live,
+  client: NodeId,
+  { amount, from, to }: { readonly amount: number; readonly from: Bytes; readonly to: Bytes },
+): Promise<void> {
   // Untranslated: it is a console line.
-  await runLine(session, `${clientPrefix(client)}move ${AMOUNT} ${wordOf(from)} ${wordOf(to)}`);
+  await runLine(session, `${clientPrefix(client)}move ${amount} ${wordOf(from)} ${wordOf(to)}`);
 }
 
 /** Reads all accounts at a single timestamp. */

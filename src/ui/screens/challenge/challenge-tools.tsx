@@ -3,7 +3,7 @@
 import { Fragment, useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import { SUGGESTED_KEYS } from '../../../base/people.ts';
-import type { Challenge } from '../../../scenes/scene-format.ts';
+import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
 import { recentWrites } from '../../../projections/topics/raft/writes.ts';
 import { violationHeading } from '../../../projections/topics/rules/violation-words.ts';
 import { hasLostEntries } from '../../../projections/state/recovery.ts';
@@ -19,14 +19,22 @@ import { useLive, useModel, useSession, useSessionState } from '../../state/clus
 import { t } from '../../../language/translate.ts';
 import { toolActions } from '../../actions/table/tool-actions.ts';
 import { useActions } from '../../panels/action-bar/use-actions.ts';
+import { PINS_MAX } from '../../state/view/pins.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
-import { moveWords, readAccounts, startTransfer, tellersOf } from '../../actions/move-money.ts';
+import {
+  moveWords,
+  readAccounts,
+  sendTransfer,
+  startTransfer,
+  tellersOf,
+} from '../../actions/move-money.ts';
 import { CapacityTools } from './capacity-tools.tsx';
 import { ChallengeLine } from './challenge-line.tsx';
 import { KeyTools, send } from './key-tools.tsx';
 import { OperatorConsole } from './operator-console.tsx';
 import { hasBusyStores, usesPdCtl } from './operator-lines.ts';
 import { NetworkTools } from './network-tools.tsx';
+import { ownAccounts, ownTransfer } from './own-keys.ts';
 import { ReplicaMoves } from './replica-moves.tsx';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { perspectiveAt } from '../../state/lesson/scene-perspective.ts';
@@ -108,7 +116,7 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
           {custom !== null && allow.includes('operator') && <ReplicaMoves />}
           {custom !== null && <KeyTools key={custom.id} scene={custom} allow={allow} />}
           {custom === null && <ClientTools allow={allow} />}
-          <BankTools allow={allow} />
+          <BankTools allow={allow} custom={custom} />
           <Budget most={challenge.budget.actions} />
         </>
       )}
@@ -167,9 +175,14 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
 }
 
 /** Renders buttons that make each client transfer or read, and one that kills a client at an exact step. */
-function BankTools({ allow }: { allow: readonly string[] }) {
+function BankTools({ allow, custom }: { allow: readonly string[]; custom: Scene | null }) {
   const live = useLive();
-  const keys = useAccounts();
+  const keys = useAccounts(custom);
+  const asked = useMemo(() => custom && ownTransfer(custom), [custom]);
+  const transfer = (client: NodeId): Promise<void> =>
+    asked === null
+      ? startTransfer(live, client, keys)
+      : sendTransfer(live, client, { ...asked, from: bytesOf(asked.from), to: bytesOf(asked.to) });
   const tellers = useModel((world) => tellersOf(world, keys), [keys]);
   const [first] = tellers;
   return (
@@ -177,12 +190,15 @@ function BankTools({ allow }: { allow: readonly string[] }) {
       {tellers.map(({ client, move, dead, busy }) => (
         <Fragment key={client}>
           {allow.includes('move') && move !== null && (
-            <Button
-              icon="send"
-              disabled={dead || busy}
-              onClick={() => void startTransfer(live, client, keys)}
-            >
-              {client}: {moveWords(move)}
+            <Button icon="send" disabled={dead || busy} onClick={() => void transfer(client)}>
+              {client}:{' '}
+              {asked === null
+                ? moveWords(move)
+                : t('Move {amount} from {from} to {to}', {
+                    amount: asked.amount,
+                    from: asked.from,
+                    to: asked.to,
+                  })}
             </Button>
           )}
           {allow.includes('read') && (
@@ -208,10 +224,14 @@ function BankTools({ allow }: { allow: readonly string[] }) {
   );
 }
 
-/** The scene's accounts, or ann and bob by default. */
-function useAccounts(): readonly Bytes[] {
+/** The scene's accounts, or those that a custom challenge's script opens, or else ann and bob. */
+function useAccounts(custom: Scene | null): readonly Bytes[] {
   const named = useScene(({ scene }) => scene?.cluster.accounts);
-  return useMemo(() => (named?.length ? named.map(bytesOf) : ['ann', 'bob']), [named]);
+  return useMemo(() => {
+    if (named?.length) return named.map(bytesOf);
+    const opened = custom === null ? [] : ownAccounts(custom).slice(0, PINS_MAX);
+    return opened.length > 1 ? opened.map(bytesOf) : ['ann', 'bob'];
+  }, [named, custom]);
 }
 
 export function Budget({ most }: { most: number | null }) {

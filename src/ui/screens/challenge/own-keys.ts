@@ -3,6 +3,7 @@
 
 import { textOf } from '../../../base/bytes.ts';
 import { mainText } from '../../../language/authored.ts';
+import { isBalance } from '../../../projections/state/mvcc.ts';
 import { readAhead } from '../../../scenes/read-ahead.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { ALL_CLIENTS } from '../../../sim/cluster-config.ts';
@@ -73,6 +74,44 @@ export function ownWrites(scene: Scene): OwnWrite[] {
   return all.filter(
     ({ key, value }, i) => all.findIndex((it) => it.key === key && it.value === value) === i,
   );
+}
+
+export interface OwnTransfer {
+  readonly amount: number;
+  readonly from: string;
+  readonly to: string;
+}
+
+/** Matches `20 from zoe to ann` and `move 20 zoe ann`. */
+const TRANSFER =
+  /\b(?<amount>[1-9]\d{0,8})\s+(?:from\s+)?(?<from>[\w:/-]+)\s+(?:to\s+)?(?<to>[\w:/-]+)/g;
+
+/** Returns the scene's `accounts`, or else the keys to which its script gives a balance, with those of the goals first. */
+export function ownAccounts(scene: Scene): readonly string[] {
+  if (scene.cluster.accounts.length > 0) return scene.cluster.accounts;
+  const funded = writesOfScript(scene).flatMap(({ key, value }) => (isBalance(value) ? key : []));
+  const inGoals = (scene.challenge?.goals ?? []).flatMap(({ when }) => keysInCondition(when));
+  return [...new Set([...inGoals.map(({ key }) => key), ...funded])].filter((key) =>
+    funded.includes(key),
+  );
+}
+
+/** Returns the first transfer between two accounts that the task or a goal spells out, or null. */
+export function ownTransfer(scene: Scene): OwnTransfer | null {
+  const { challenge } = scene;
+  if (challenge === null) return null;
+  const accounts = ownAccounts(scene);
+  // A sentence may capitalize an account's name.
+  const accountNamed = (name = ''): string | undefined =>
+    accounts.find((key) => key === name) ?? accounts.find((key) => key === name.toLowerCase());
+  for (const text of [challenge.task, ...challenge.goals.map((goal) => goal.text)])
+    for (const { groups } of mainText(text).matchAll(TRANSFER)) {
+      const from = accountNamed(groups?.['from']);
+      const to = accountNamed(groups?.['to']);
+      if (from !== undefined && to !== undefined && from !== to)
+        return { amount: Number(groups?.['amount']), from, to };
+    }
+  return null;
 }
 
 /** Returns a value that differs from the last one, so that the write shows. */
