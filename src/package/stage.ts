@@ -48,8 +48,8 @@ const stageHtml = ({ exact, band, fills }: StageOptions): string => `<!doctype h
 /** Selects interactive elements to hide from viewers, such as notices and undo prompts. */
 const HIDDEN_CONTROLS = '.notice-bar, .story-links, .learn-parts, .present-buttons';
 
-/** Selects the footer, which an exact demo hides because the script controls time. */
-const TIME_STATUS = '.present-foot';
+/** Selects what says that time is stopped, which an exact demo hides because the script controls time. */
+const TIME_STATUS = '.present-foot, .go-on';
 
 /** Selects the sentence below the headline while time runs. */
 const MUTED_NARRATION = '[data-brief] .present:not([data-phase]) .present-words p';

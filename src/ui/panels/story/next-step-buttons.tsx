@@ -3,13 +3,19 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
-import { replicasOf } from '../../../projections/topics/cluster/selectors.ts';
+import { openOperations, replicasOf } from '../../../projections/topics/cluster/selectors.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { type Action, perform } from '../../actions/table/action.ts';
 import { useActions } from '../action-bar/use-actions.ts';
 import { Button } from '../../components/button.tsx';
-import { type Live, useLive, useModel } from '../../state/cluster/live.ts';
+import {
+  type Live,
+  useIsPast,
+  useLive,
+  useModel,
+  useSessionState,
+} from '../../state/cluster/live.ts';
 import { openedByClusterTab, regionNow, usePinned, useView } from '../../state/view/use-view.ts';
 import { useBankStep } from './bank-step.ts';
 import { tryNext } from './try-next.ts';
@@ -122,7 +128,8 @@ function SuggestionButton({ isFigure }: Props): ReactNode {
     run: () => perform(live, action),
   };
   const step = useBankStep() ?? suggestion;
-  if (step === undefined) return deadEnd !== null && <p className="job-note">{deadEnd}</p>;
+  if (step === undefined)
+    return deadEnd === null ? <GoOnButton /> : <p className="job-note">{deadEnd}</p>;
   return (
     <Button
       className="job-button try-next"
@@ -136,6 +143,25 @@ function SuggestionButton({ isFigure }: Props): ReactNode {
       }}
     >
       {step.label}
+    </Button>
+  );
+}
+
+/** Appears while a request waits and time is stopped, which would otherwise look like a cluster that hangs. */
+function GoOnButton(): ReactNode {
+  const { session } = useLive();
+  const { playing } = useSessionState();
+  const isPast = useIsPast();
+  const isWaiting = useModel((world) => openOperations(world).length > 0, []);
+  if (playing || isPast || !isWaiting) return null;
+  return (
+    <Button
+      className="job-button try-next go-on"
+      look="primary"
+      // Ignore the second click of a double click on the suggestion that was here.
+      onClick={({ detail }) => detail < 2 && session.play()}
+    >
+      {t('Time is stopped. Go on')}
     </Button>
   );
 }
