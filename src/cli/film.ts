@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { stripVTControlCharacters } from 'node:util';
 import type { Browser } from 'playwright';
 import { fileKindOf } from '../lab/files/file-kind.ts';
 import { inLanguage } from '../language/authored.ts';
@@ -154,7 +155,9 @@ async function play(script: Script, demo: Demo, name: string): Promise<void> {
   } catch (error) {
     const { message, stack = '' } = error instanceof Error ? error : new Error(String(error));
     const line = /^\d+/.exec(stack.split(`${pathToFileURL(name).href}:`)[1] ?? '')?.[0];
-    throw new ExitError(1, `${name}: ${line === undefined ? '' : `line ${line}: `}${message}`);
+    // Playwright colors its call log, even if the output goes to a file.
+    const reason = stripVTControlCharacters(message);
+    throw new ExitError(1, `${name}: ${line === undefined ? '' : `line ${line}: `}${reason}`);
   }
 }
 

@@ -84,6 +84,35 @@ const DRAWN_SCREEN = '.present-words, .bench, .learn, .schedule-main, main:not(.
 /** The page has its remote-control API by the time that it draws a screen. */
 type WithRemote = Window & { loomRemote: () => Promise<Remote> };
 
+const TOO_SLOW =
+  'Loom’s page did not load in time. This machine may be too busy, so try again when it has less to do.';
+
+const isTimeout = (error: unknown): boolean =>
+  error instanceof Error && error.name === 'TimeoutError';
+
+/** Loads the stage with Loom in its frame, and returns that frame once it has drawn a screen. */
+async function loadLoom(page: Page, address: URL, options: StageOptions): Promise<Frame> {
+  // Serve the wrapper page from Loom's origin, so that it can access the iframe.
+  const stage = new URL('film', address).href;
+  await page.route(stage, (route) =>
+    route.fulfill({ contentType: 'text/html; charset=utf-8', body: stageHtml(options) }),
+  );
+  await page.goto(stage);
+  if (options.exact) await page.evaluate(clearSavedState);
+  const [loom = page.mainFrame()] = page.mainFrame().childFrames();
+  const response = await loom.goto(address.href).catch((error: unknown) => {
+    if (isTimeout(error)) throw error;
+    return null;
+  });
+  if (response === null || !response.ok() || (await loom.locator('#root').count()) === 0)
+    throw new Error(
+      `There is no Loom at ${address.origin}${address.pathname}, or it may not be shown in a frame.`,
+    );
+  await loom.waitForFunction(() => window.lab?.status().phase.name === 'running');
+  await loom.locator(DRAWN_SCREEN).first().waitFor();
+  return loom;
+}
+
 export class DemoStage {
   readonly page: Page;
   readonly loom: Frame;
@@ -97,21 +126,9 @@ export class DemoStage {
 
   /** Opens Loom at this URL, and waits until it is running. */
   static async open(page: Page, address: URL, options: StageOptions): Promise<DemoStage> {
-    // Serve the wrapper page from Loom's origin, so that it can access the iframe.
-    const stage = new URL('film', address).href;
-    await page.route(stage, (route) =>
-      route.fulfill({ contentType: 'text/html; charset=utf-8', body: stageHtml(options) }),
-    );
-    await page.goto(stage);
-    if (options.exact) await page.evaluate(clearSavedState);
-    const [loom = page.mainFrame()] = page.mainFrame().childFrames();
-    const response = await loom.goto(address.href).catch(() => null);
-    if (response === null || !response.ok() || (await loom.locator('#root').count()) === 0)
-      throw new Error(
-        `There is no Loom at ${address.origin}${address.pathname}, or it may not be shown in a frame.`,
-      );
-    await loom.waitForFunction(() => window.lab?.status().phase.name === 'running');
-    await loom.locator(DRAWN_SCREEN).first().waitFor();
+    const loom = await loadLoom(page, address, options).catch((error: unknown) => {
+      throw isTimeout(error) ? new Error(TOO_SLOW, { cause: error }) : error;
+    });
     const hidden = options.exact ? `${HIDDEN_CONTROLS}, ${TIME_STATUS}` : HIDDEN_CONTROLS;
     const moved = options.band === null ? ':not(*)' : BAND_WORDS[options.band];
     // Make Loom's text transparent instead of removing it, so that scripts can still read it.
