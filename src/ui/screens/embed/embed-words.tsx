@@ -14,7 +14,7 @@ import { tryWords } from '../../state/lesson/try-words.ts';
 import { useNarrator } from '../../state/view/use-narration.ts';
 import { Chip } from '../../views/highlights/chip.tsx';
 import { isOffScript, useEmbed } from './embed-store.ts';
-import { useStepCaption } from '../../state/lesson/step-caption.ts';
+import { prefersHeadline, useStepCaption } from '../../state/lesson/step-caption.ts';
 
 /** The length up to which a text reads as one statement, and so may be set like a heading. */
 const SHORT = 120;
@@ -47,7 +47,9 @@ export function EmbedWords(): ReactNode {
       </FittedText>
     );
   const lastAsk = scene.script[steps.length - 1]?.ask;
-  const replacement = stepCaption ?? tryWords(state);
+  const caption =
+    stepCaption !== null && prefersHeadline(state, stepCaption) ? <Headline /> : stepCaption;
+  const replacement = caption ?? tryWords(state);
   // Hidden text still takes up space, so that the picture does not shift while the user drags something in it.
   return (
     <FittedText>
@@ -67,6 +69,8 @@ export function EmbedWords(): ReactNode {
     </FittedText>
   );
 }
+
+const Headline = (): ReactNode => useNarrator().what;
 
 function Narrated(): ReactNode {
   const { what, then } = useNarrator();

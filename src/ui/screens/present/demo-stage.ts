@@ -1,10 +1,9 @@
 // Holds how a scripted demo wants the presentation drawn, and adapts a lesson's text to it.
 
 import { create } from 'zustand';
-import { t } from '../../../language/translate.ts';
-import { tellsStories } from '../../../scenes/scene-format.ts';
 import type { SlideText } from '../../actions/lesson/present-layout.ts';
-import { hasQuestionAhead, type SceneState } from '../../state/lesson/scene-store.ts';
+import type { SceneState } from '../../state/lesson/scene-store.ts';
+import { prefersHeadline } from '../../state/lesson/step-caption.ts';
 
 interface DemoStage {
   /** Whether a demo drives the page. */
@@ -24,12 +23,7 @@ export function isStoryOpening({ scene, steps }: SceneState): boolean {
 /** Adapts a lesson's text to a demo, whose viewers have just seen its titles as cards and cannot pause it. */
 export function demoTextOf(state: SceneState, text: SlideText, headline: string): SlideText {
   const brief = { head: headline, lines: [] };
-  if (state.phase === 'running') {
-    // A story has only its commands to tell, and the headline says more. But it could give away a question's answer.
-    const isTold = state.scene !== null && tellsStories(state.scene);
-    const isWanted = isTold || text.lines[0] === t('Watch what happens.');
-    return isWanted && !hasQuestionAhead(state) ? brief : text;
-  }
+  if (state.phase === 'running') return prefersHeadline(state, text.lines[0]) ? brief : text;
   if (state.phase !== 'standing' || state.asking) return text;
   if (isStoryOpening(state)) return brief;
   const step = state.scene?.script[state.steps.length - 1];

@@ -2,6 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
+import { tellsStories } from '../../../scenes/scene-format.ts';
 import { isActionOf } from '../../../scenes/step-actions.ts';
 import { mainCommandsOf } from '../../../sim/recording.ts';
 import { isPlain } from '../../../tikv/client/request.ts';
@@ -11,7 +12,7 @@ import { requestText, commandText } from '../../../projections/topics/commands/c
 import { issuedEarlier } from '../../../projections/topics/commands/issued-command.ts';
 import { withPeriod } from '../../../projections/state/format.ts';
 import { useModel } from '../cluster/live.ts';
-import { isQuestionOpen, useScene, type SceneState } from './scene-store.ts';
+import { hasQuestionAhead, isQuestionOpen, useScene, type SceneState } from './scene-store.ts';
 import { perspectiveAt } from './scene-perspective.ts';
 import { resolveView } from '../../../projections/pictures/views/names.ts';
 
@@ -41,6 +42,15 @@ export function stepCaptionOf(state: SceneState, world: World): string | null {
     (commandText(issuedEarlier(world, last), perspectiveAt(state, last.at, last.command)) ??
       requestText(last.command));
   return words ? withPeriod(words) : t('Watch what happens.');
+}
+
+/**
+ * Whether a film or an embed shows the headline in place of this caption. A story has only its commands to tell, and the
+ * headline says more. But it could give away a question's answer.
+ */
+export function prefersHeadline(state: SceneState, caption: string | undefined): boolean {
+  const isTold = state.scene !== null && tellsStories(state.scene);
+  return (isTold || caption === t('Watch what happens.')) && !hasQuestionAhead(state);
 }
 
 export function useStepCaption(): string | null {
