@@ -34,7 +34,7 @@ export async function runSetupLine(
   isOpening: boolean,
 ): Promise<RunAnswer> {
   const read = readLine(line, lab.names());
-  if (!read.ok || read.action.type !== 'command') return runAsSetup(lab, line);
+  if (!read.ok || read.action.type !== 'command') return lab.asHiddenWork(() => runLine(lab, line));
   const { command } = read.action;
   if (command.type === 'tune') return giveTuning(lab, command, isOpening);
   if (!isOpening) return lab.give(command, { mark: { role: 'setup' } });
@@ -44,17 +44,6 @@ export async function runSetupLine(
     lab.dialect.convertsSamples &&
     !isInTransaction(lab.world, command.client);
   return lab.give(command, { mark: { role: isSample ? 'sample' : 'setup', isOpening } });
-}
-
-/** Runs a line that may issue several commands, such as `try` or `undo`. */
-async function runAsSetup(lab: LabCore, line: string): Promise<RunAnswer> {
-  const { marksAsSetup } = lab;
-  lab.marksAsSetup = true;
-  try {
-    return await runLine(lab, line);
-  } finally {
-    lab.marksAsSetup = marksAsSetup;
-  }
 }
 
 /** Gives a scene's `tune` command as setup, after the commands that add the stores that it needs. */

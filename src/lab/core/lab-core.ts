@@ -331,6 +331,17 @@ export class LabCore {
     return this.serve(() => this.giveInTurn(resolve(), options));
   }
 
+  /** Marks every command that `work` issues as hidden work. */
+  async asHiddenWork<T>(work: () => Promise<T>): Promise<T> {
+    const { marksAsSetup } = this;
+    this.marksAsSetup = true;
+    try {
+      return await work();
+    } finally {
+      this.marksAsSetup = marksAsSetup;
+    }
+  }
+
   /** Like `give`, for a caller that is already inside `serve`. */
   async giveInTurn(command: Command, options: IssueOptions): Promise<RunAnswer> {
     const { inLanguage = (write) => write() } = options;

@@ -18,7 +18,7 @@ async function run(lines: string) {
     const found = lab.evaluate(condition);
     return found.ok ? found.value : found.reason;
   };
-  return { unanswered, value };
+  return { lab, unanswered, value };
 }
 
 test.each([
@@ -100,4 +100,12 @@ test('a split waits until a restarted PD knows the leaders', async () => {
     'seed 7310138; put bob 200; get joe; batch-get bob bob; delete joe; kill s2; get joe; split ann; split n; restart s2; kill pd1; restart pd1; put ann 300; split zoe',
   );
   expect(value('regions().length')).toBe(4);
+});
+
+test('the recording marks the commands between hide and show, and its journal is the same', async () => {
+  const { lab } = await run('hide; put a 1; split m; show; put b 2');
+  const marks = lab.conductor.commands.map(({ mark }) => mark?.role);
+  expect(marks).toEqual(['setup', 'setup', undefined]);
+  const shown = await run('put a 1; split m; put b 2');
+  expect(lab.conductor.hash()).toBe(shown.lab.conductor.hash());
 });

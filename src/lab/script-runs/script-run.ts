@@ -40,9 +40,12 @@ export class ScriptRun {
     const { lines, waits, needsAnswers } = this.#script;
     const order = waits ? new InOrder((isDone) => this.#waitFor(isDone)) : null;
     await order?.ready(lab);
+    let isHidden = false;
     for (const line of lines) {
       onBegin?.(line);
       if (line.story !== undefined) {
+        const { word } = line.story;
+        if (word === 'hide' || word === 'show') isHidden = word === 'hide';
         const answer = this.#tell(line.story);
         yield { ...line, at: lab.conductor.now, answer, warnings: [] };
         if (!answer.ok) return;
@@ -53,7 +56,8 @@ export class ScriptRun {
         await this.#waitFor(clientWait(lab.world, read, (op) => this.#awaited.has(op)));
       const at = lab.conductor.now;
       const awaitEffect = order?.follow(lab, line.text);
-      const answer = await lab.run(line.text);
+      const run = (): Promise<RunAnswer> => lab.run(line.text);
+      const answer = await (isHidden ? lab.asHiddenWork(run) : run());
       const notes = answer.ok ? [quotesNote(line.text), await awaitEffect?.()] : [];
       if (read?.ok === true) this.#awaited.note(lab.world, line.number, !read.background);
       const warnings = notes.flatMap((note) => (note ? inLine(line.number, note) : []));
@@ -62,7 +66,7 @@ export class ScriptRun {
     }
   }
 
-  /** There is no picture here, so a story's words are printed and its `expect` lines checked. The rest does nothing. */
+  /** There is no picture here, so a story's words are printed and its `expect` lines checked. */
   #tell(story: StoryLine): RunAnswer {
     const { word, rest } = story;
     const at = this.#lab.now();
