@@ -73,6 +73,15 @@ test('a note names an action that is not needed, even if the solution waits for 
   ]);
 });
 
+test('notes about equal actions say which one they mean', async () => {
+  const solution = [['put hat 1', 'kill zone=east', 'put hat 1', 'put cart 2']];
+  const notes = (await remarksOn({ solution })).map(([, says]) => says);
+  expect(notes.flatMap((says) => /without (.*?)\./.exec(says)?.[1] ?? [])).toEqual([
+    '`put hat 1` (action 1)',
+    '`put hat 1` (action 3)',
+  ]);
+});
+
 test.each([
   ['kill s1; wait 1s; pause s2', []],
   ['put a 1; put b 1', []],

@@ -9,7 +9,12 @@ import { playScene, type PlayedScene } from './play-scene.ts';
 import type { Scene } from './scene-format.ts';
 import type { SceneFinding } from './scene-warnings.ts';
 import { sceneText } from './scene-words.ts';
-import { actionLines, variationsOf, type Variation } from './solution-variations.ts';
+import {
+  actionLines,
+  variationsOf,
+  type NamedAction,
+  type Variation,
+} from './solution-variations.ts';
 
 /** The work is limited in runs and journal records rather than seconds, so that every machine gives the same notes. */
 const RUNS_MAX = 24;
@@ -65,7 +70,12 @@ export function orderRemedy(scene: Scene, { referee }: PlayedScene): string | nu
       });
 }
 
-const quoted = (lines: readonly string[]): string => series(lines.map((line) => `\`${line}\``));
+const quoted = (actions: readonly NamedAction[]): string =>
+  series(
+    actions.map(({ line, number }) =>
+      number === null ? `\`${line}\`` : t('`{line}` (action {number})', { line, number }),
+    ),
+  );
 
 function noteWords(variation: Variation, number: number, remedy: string | null): string {
   if (variation.type === 'without')

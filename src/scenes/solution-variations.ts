@@ -5,13 +5,19 @@ import { verbOf } from '../lab/commands/allowance.ts';
 import type { Command } from '../sim/command.ts';
 import { readAhead } from './read-ahead.ts';
 
+/** An action's line, and its number among the solution's actions if another has the same line. */
+export interface NamedAction {
+  readonly line: string;
+  readonly number: number | null;
+}
+
 export type Variation = { readonly lines: readonly string[] } & (
-  | { readonly type: 'without'; readonly action: string }
+  | { readonly type: 'without'; readonly action: NamedAction }
   /** `early` are the actions that now come before `late`. */
   | {
       readonly type: 'exchanged';
-      readonly early: readonly string[];
-      readonly late: readonly string[];
+      readonly early: readonly NamedAction[];
+      readonly late: readonly NamedAction[];
     }
 );
 
@@ -73,8 +79,15 @@ function groupsOf(actions: readonly Action[]): Action[][] {
   return groups;
 }
 
+function nameOf(action: Action, all: readonly Action[]): NamedAction {
+  const { line } = action;
+  const isRepeated = all.some((other) => other !== action && other.line === line);
+  return { line, number: isRepeated ? all.indexOf(action) + 1 : null };
+}
+
 function exchanged(
   lines: readonly string[],
+  all: readonly Action[],
   late: readonly Action[],
   early: readonly Action[],
 ): Variation {
@@ -86,8 +99,8 @@ function exchanged(
   const [c, d] = rangeOf(early);
   return {
     type: 'exchanged',
-    early: early.map(({ line }) => line),
-    late: late.map(({ line }) => line),
+    early: early.map((action) => nameOf(action, all)),
+    late: late.map((action) => nameOf(action, all)),
     lines: [
       lines.slice(0, a),
       lines.slice(c, d),
@@ -103,11 +116,11 @@ export function variationsOf(lines: readonly string[]): Variation[] {
   // Switching a rule off only prepares the other actions, so its place among them is not worth a note.
   const groups = groupsOf(actions.filter(({ family }) => family !== 'mutate'));
   return [
-    ...groups.slice(1).map((group, i) => exchanged(lines, groups[i] ?? [], group)),
-    ...actions.map(({ index, line }): Variation => ({
+    ...groups.slice(1).map((group, i) => exchanged(lines, actions, groups[i] ?? [], group)),
+    ...actions.map((action): Variation => ({
       type: 'without',
-      action: line,
-      lines: lines.toSpliced(index, 1),
+      action: nameOf(action, actions),
+      lines: lines.toSpliced(action.index, 1),
     })),
   ];
 }
