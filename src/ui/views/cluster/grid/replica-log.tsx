@@ -1,7 +1,7 @@
 // Draws the tail of a replica's log on its card, as marks or as named cells, with a line after its last committed entry.
 
 import type { ReactNode } from 'react';
-import { fitted } from '../../../../language/text-width.ts';
+import { fitted, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { LogCell as Cell } from '../../../../projections/pictures/cluster/card-log.ts';
 import { logEndWords } from '../../../../projections/pictures/cluster/card-words.ts';
@@ -109,11 +109,24 @@ export function ReplicaLog(props: Props): ReactNode {
       {held === 0 && isNamed && <span className="log-end">{logEndWords(card.lastIndex)}</span>}
       {committed >= 0 && held > 0 && (
         <i className="commit-line" style={{ left: committed * cellWidth }} data-mark="commit-line">
-          {props.labelsCommit && committed > 0 && <span>{t('committed')}</span>}
+          {props.labelsCommit && committed > 0 && (
+            <CommitLabel x={committed * cellWidth} box={box} />
+          )}
         </i>
       )}
     </LogStrip>
   );
+}
+
+/** The space between the commit line and its label. */
+const LABEL_GAP = 7;
+
+/** Stays within the log, because its background would cut into the leader's block. `x` is the commit line's place. */
+function CommitLabel({ x, box }: { readonly x: number; readonly box: Box }): ReactNode {
+  const label = t('committed');
+  const width = textWidth(label, 14, true) + LABEL_GAP;
+  if (width <= x) return <span>{label}</span>;
+  return x + width <= box.width && <span data-after>{label}</span>;
 }
 
 const CellLines = ({ lines, width }: { lines: readonly Wordings[]; width: number }): ReactNode =>
