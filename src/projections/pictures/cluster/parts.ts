@@ -96,6 +96,8 @@ export interface ClientStep {
   readonly words: string;
   /** A shorter form of `words`, for narrow cards. */
   readonly shortWords: string;
+  /** The form to use beside a step that is spelled out, if `shortWords` would read like that step. */
+  readonly middleWords?: string;
   readonly state: 'to-do' | 'running' | 'blocked' | 'done' | 'committed' | 'failed';
 }
 

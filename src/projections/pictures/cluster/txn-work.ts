@@ -182,7 +182,10 @@ function stageStep({ move, txn }: Subject, stage: TxnStage, isLast: boolean): Cl
   // Label the key as the primary only after its commit. An earlier label would give away the answer to a lesson's
   // question about which commit decides the transaction.
   if (kind === 'commit' && keys.length === 1 && !isLast)
-    return clientStep(t('Commit {key}, the primary', { key }), 'committed', short);
+    return {
+      ...clientStep(t('Commit {key}, the primary', { key }), 'committed', short),
+      middleWords: capital(words),
+    };
   const commits = kind === 'commit' || kind === 'one-phase' || kind === 'finish';
   return clientStep(words, commits ? 'committed' : 'done', short);
 }

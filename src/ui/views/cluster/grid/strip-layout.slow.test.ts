@@ -73,7 +73,7 @@ test.each(SEEDS)('working clients and PD have words that fit, seed %i', async (s
         said.add(news);
       }
     });
-  expect([...said]).toContain('moves Region 1 from S2 to S4');
+  expect([...said]).toContain('moves Region\u00a01 from S2 to S4');
   expect([...said]).toContain('S2 → S4');
   expect([...said].join()).not.toContain('…');
 });

@@ -11,6 +11,7 @@ import type {
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
 import { capital } from '../../../../projections/state/format.ts';
 import type { Box, Point } from '../../../drawing/geometry.ts';
+import { unbroken } from '../../../drawing/words.ts';
 import { clamp, idOf, isNarrow, type ActorsPlan } from './layout.ts';
 import type { Size } from '../../../components/use-size.ts';
 
@@ -144,7 +145,7 @@ export function clientFace(client: ClientCard, card: Size): ClientFace {
     });
   const alone = (line: PlacedStep[]): PlacedStep[] => line.slice(current, current + 1);
   const long = labeled((it) => it.words);
-  const mixed = labeled((it, i) => (i === current ? it.words : it.shortWords));
+  const mixed = labeled((it, i) => (i === current ? it.words : (it.middleWords ?? it.shortWords)));
   const short = labeled((it) => it.shortWords);
   const state = steps[current]?.state;
   const isStuck = state === 'blocked' || state === 'failed';
@@ -184,14 +185,18 @@ export function stepAnchor(client: ClientCard, card: Box, step: number): Point {
   return { x: card.x + x, y: card.y + card.height };
 }
 
-/** Returns PD's longest wording that fits. A tall card has two lines below its name, and a phone's card one. */
+/** In a card that is lower than this, two lines below the name come close to the border. */
+const ROOMY_HEIGHT = 60;
+
+/** Returns PD's longest wording that fits. It takes two lines in a roomy card, and in a lower one only if it must. */
 export function pdCaption({ doing, shorter, members }: PdCard, card: Size): string {
   const isBeside = members.length > 0 || isOneLine(card);
   const width = card.width - (isBeside ? captionWidth('PD') : INSETS);
   const most = isBeside || isLow(card) ? 1 : 2;
-  const fits = (words: string): boolean => {
-    const lines = wrapped(words, 14.5, width);
-    return lines.length <= most && lines.every((line) => textWidth(line, 14.5) <= width);
-  };
-  return [doing, ...shorter].find(fits) ?? '';
+  const longestIn = (count: number): string | undefined =>
+    [doing, ...shorter].map(unbroken).find((words) => {
+      const lines = wrapped(words, 14.5, width);
+      return lines.length <= count && lines.every((line) => textWidth(line, 14.5) <= width);
+    });
+  return longestIn(card.height < ROOMY_HEIGHT ? 1 : most) ?? longestIn(most) ?? '';
 }
