@@ -158,9 +158,10 @@ export const loadKeyKind = (world: World): KeySpace =>
 
 const NAMES = [...new Set(['ann', 'bob', 'joe', 'zoe', 'eve', 'kim', 'max', 'sam', ...PEOPLE])];
 
-/** Returns the names that traffic, or a write with an unknown outcome, may still create. */
+/** Returns the names that traffic, a write with an unknown outcome, or a leader that is catching up may still create. */
 const possibleNames = (world: World): Bytes[] => [
   ...(trafficLoad(world) === null ? [] : PEOPLE),
+  ...Object.values(world.transactions.versions).flatMap((rows) => rows.map(({ key }) => key)),
   ...Object.values(world.clients).flatMap(({ ended }) =>
     ended.filter(mayStillHappen).flatMap(({ request }) => keysCreatedBy(request)),
   ),
