@@ -3,7 +3,7 @@
 
 import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
-import { printStep } from '../../../schedules/notation/print-schedule.ts';
+import { printSchedule, printStep } from '../../../schedules/notation/print-schedule.ts';
 import { readAnySchedule } from '../../../schedules/notation/read-schedule.ts';
 import {
   readScheduleLink,
@@ -39,6 +39,12 @@ function isEditOf(before: WrittenPlan, after: WrittenPlan): boolean {
   return stepsOf(before).filter((step) => !kept.has(step)).length <= 1;
 }
 
+/** Whether the text has only steps in Loom's own spelling, so that rewriting it loses nothing. */
+function isPrinted({ text, edition }: WrittenPlan): boolean {
+  const read = readAnySchedule(text, edition);
+  return read.ok && printSchedule(read.schedule) === text.trim();
+}
+
 /** Stores a schedule. `previousText` is the text of the user's own schedule that it was made from, if any. */
 export function keepSchedule(written: WrittenPlan, previousText: string | null = null): void {
   const fragment = scheduleFragment(written);
@@ -60,28 +66,37 @@ export function removeSchedule(own: OwnSchedule): void {
   offerUndo(t('Removed the schedule from your list.'), ownSchedules.remove(copies));
 }
 
+interface TextEdit {
+  readonly text: string;
+  readonly isTyped: boolean;
+}
+
 /**
  * Stores the open schedule whenever it changes, if it is the user's own: either a stored one, or one that they edited.
- * Examples are never stored. Returns a function to call with the text of each edit.
+ * Examples are never stored. Returns a function to call with each edit.
  */
 export function useKeptSchedule({
   text,
   plan,
   reading,
   example,
-}: OpenSchedule): (edited: string) => void {
-  const editedText = useRef<string>(null);
-  const keptText = useRef<string>(null);
+}: OpenSchedule): (edit: TextEdit) => void {
+  const lastEdit = useRef<TextEdit>(null);
+  const kept = useRef<WrittenPlan>(null);
   useEffect(() => {
-    const previous = keptText.current;
+    const previous = kept.current;
+    const edit = lastEdit.current?.text === text ? lastEdit.current : null;
     const isOwn =
       reading !== null &&
       example === undefined &&
-      (previous !== null || text === editedText.current || ownWithText(text) !== undefined);
-    keptText.current = isOwn ? text : null;
-    if (isOwn) keepSchedule({ ...plan, text }, previous);
+      (previous !== null || edit !== null || ownWithText(text) !== undefined);
+    kept.current = isOwn ? { ...plan, text } : null;
+    if (kept.current === null) return;
+    // Any change but typing rewrites the text in Loom's spelling, which must not replace the user's own words.
+    const mayReplace = previous !== null && (edit?.isTyped === true || isPrinted(previous));
+    keepSchedule(kept.current, mayReplace ? previous.text : null);
   }, [text, plan, reading, example]);
-  return (edited) => {
-    editedText.current = edited;
+  return (edit) => {
+    lastEdit.current = edit;
   };
 }

@@ -82,3 +82,27 @@ test('a schedule that does not fit into the storage says so', async () => {
   await paste(page, OWN);
   expect(page.text()).toContain('Your schedule is not stored.');
 }, 120_000);
+
+test('moving a step keeps the text that the user wrote, beside the newest order', async () => {
+  const exercise = 'Is this serializable? R1(P); W2(P); W1(Q); R2(Q)';
+  let page = await openPage('?storage=memory&schedule=new');
+  await paste(page, exercise);
+  const moveDown = async (): Promise<void> => {
+    page.css('[data-step] button').focus();
+    await page.press('{ArrowDown}');
+  };
+  await moveDown();
+  expect(textIn(page)).not.toBe(exercise);
+  await page.click('Undo');
+  expect(textIn(page)).toBe(exercise);
+
+  await moveDown();
+  await moveDown();
+  const moved = textIn(page);
+  await choose(page, 'New schedule');
+  page = await reload(page);
+  await page.click(page.css('.schedule-title'));
+  expect(page.texts('.schedule-own')).toEqual([exercise]);
+  await page.click('Your last schedule');
+  expect(textIn(page)).toBe(moved);
+}, 120_000);

@@ -58,7 +58,7 @@ export function useTypedText(open: OpenSchedule): TypedText {
     const isValid = typed === '' || readAnySchedule(typed).ok;
     setSaved(isValid ? null : { baseText: text, draft: typed });
     if (!isValid) return;
-    keep(typed);
+    keep({ text: typed, isTyped: gesture === 'typing' });
     enterSchedule({ text: typed }, gesture);
   };
   return {
