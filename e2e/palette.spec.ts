@@ -192,6 +192,40 @@ test('a finished wait does not close a palette that was reopened in the meantime
   await expect(promptOf(page)).toBeFocused();
 });
 
+test.describe('while the palette is loading', () => {
+  /** Holds back the palette's code while `act` runs. */
+  async function whileLoading(page: Page, act: () => Promise<void>): Promise<void> {
+    const { promise: held, resolve: release } = Promise.withResolvers<void>();
+    await page.route(/palette.*\.js$/, (route) => held.then(() => route.continue()));
+    await openBench(page);
+    await act();
+    release();
+    await settled(page);
+  }
+
+  for (const first of ['kill s3', 'write a key'])
+    test(`a slash after “${first}” keeps it open for the next line`, async ({ page }) => {
+      await whileLoading(page, () => page.keyboard.type(`/${first}\n/`));
+      await page.keyboard.type('get ann');
+      await expect(promptOf(page)).toHaveValue('get ann');
+    });
+
+  test('an action does not close it over the next line', async ({ page }) => {
+    await whileLoading(page, () => page.keyboard.type('/write a key\nget'));
+    await page.keyboard.type(' ann');
+    await expect(promptOf(page)).toHaveValue('get ann');
+  });
+
+  test('letters reach it after a click elsewhere', async ({ page }) => {
+    await whileLoading(page, async () => {
+      await page.keyboard.type('/get');
+      await page.getByTestId('clock').click();
+      await page.keyboard.type(' ann');
+    });
+    await expect(promptOf(page)).toHaveValue('get ann');
+  });
+});
+
 test('an error is highlighted and runs nothing, and help and why stay open and are clickable', async ({
   page,
 }) => {

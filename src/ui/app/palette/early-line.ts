@@ -2,6 +2,7 @@
 // composition work, and because a phone shows its keyboard only in direct response to a tap.
 
 import { t } from '../../../language/translate.ts';
+import { FIELDS, hasModifier, isInside } from '../../navigation/keys.ts';
 
 /** A line submitted with Enter. Shift Enter sets `keepOpen`. */
 export interface Entered {
@@ -34,7 +35,10 @@ export function startEarlyLine(text: string, entered: Entered[] = []): void {
   Object.assign(field, { className: 'palette-early', value: text, autocapitalize: 'off' });
   field.setAttribute('aria-label', t('Command'));
   field.addEventListener('keydown', (event) => {
-    if (event.key === 'Tab' || (event.key === '/' && field.value === '')) event.preventDefault();
+    const isReopening = event.key === '/' && field.value === '';
+    if (event.key === 'Tab' || isReopening) event.preventDefault();
+    // The user is about to type another line, so the last one must not close the palette when it finally runs.
+    if (isReopening) entered.push(...entered.splice(-1).map((it) => ({ ...it, keepOpen: true })));
     if (event.key !== 'Enter') return;
     entered.push({ text: field.value, keepOpen: event.shiftKey });
     field.value = '';
@@ -59,6 +63,16 @@ export function adoptTyped(): boolean {
   startEarlyLine(inOneLine(typed.field.value), entered);
   typed.field.remove();
   return true;
+}
+
+/** Returns what puts a letter into the field after a click took its focus, which nobody sees, since the field is hidden. */
+export function strayLetter(event: KeyboardEvent): (() => void) | null {
+  const field = early?.field;
+  if (!field || event.key.length > 1 || hasModifier(event) || isInside(event, FIELDS)) return null;
+  return () => {
+    field.focus();
+    field.value += event.key;
+  };
 }
 
 /** Whether a line was entered and has not run yet. */

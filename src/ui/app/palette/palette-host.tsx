@@ -20,6 +20,7 @@ import {
   hasEarlyLines,
   PROMPT_ID,
   startEarlyLine,
+  strayLetter,
   takeEarlyLine,
 } from './early-line.ts';
 import { placementOf, type PalettePlacement } from './placement.ts';
@@ -114,7 +115,7 @@ function keyAction(event: KeyboardEvent): (() => void) | null {
   if (isCommandK(event)) return isOpen && isInPalette() ? closePalette : open;
   const isText = isInside(event, FIELDS) && (!isInPalette() || isInside(event, 'input'));
   // Some keyboards need Shift or AltGr for the slash, and Windows reports AltGr as Ctrl and Alt.
-  return key === '/' && !isText && !metaKey && ctrlKey === altKey ? open : null;
+  return key === '/' && !isText && !metaKey && ctrlKey === altKey ? open : strayLetter(event);
 }
 
 /** Returns focus to the opener, unless something else has it. Waits for React, since the palette may hide the opener. */

@@ -6,7 +6,7 @@ import { useEffect, useMemo, useState, type KeyboardEvent, type ReactNode } from
 import { t } from '../../../language/translate.ts';
 import { typeScale } from '../../components/use-size.ts';
 import { setPreview } from '../../state/selection/preview-store.ts';
-import { closePalette } from '../../state/selection/palette-store.ts';
+import { closePalette, openPalette } from '../../state/selection/palette-store.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { PROMPT_ID } from './early-line.ts';
 import { LastCommands } from './last-commands.tsx';
@@ -157,9 +157,9 @@ function keyAction(event: KeyboardEvent, keyContext: KeyContext): (() => void) |
     case 'Home':
     case 'End':
       return 'native';
-    // Ignore a leading slash, because it is the key that opens the palette.
+    // A leading slash opens the palette again, so that a line that is still running does not close it.
     case '/':
-      return text === '' ? () => undefined : null;
+      return text === '' ? () => openPalette() : null;
     default:
       return null;
   }

@@ -175,14 +175,20 @@ function lineOf(context: PaletteContext, input: PaletteLine['input'], set: SetSt
     moveCursor: (cursor) => set((current) => ({ ...current, cursor })),
     async enter(text, keepOpen) {
       if (text.trim() === '') return;
+      const { opened } = usePalette.getState();
       const { sections, defaultRowId } = await settledListing(context, text);
       const row = sections.flatMap(({ rows }) => rows).find(({ id }) => id === defaultRowId);
       if (input.current === null) return;
+      // The user may have begun the next line in the meantime. Closing would turn the rest of it into shortcuts.
+      const staysOpen =
+        keepOpen ||
+        !['', text].includes(input.current.value) ||
+        usePalette.getState().opened !== opened;
       if (row === undefined) set((current) => (current.text === '' ? lineWith(text) : current));
       // The user has not seen which action a bare verb such as `kill` would pick, so run it as a line to show its error.
       else if (row.effect.type === 'action' && verbIn(text)?.words.length === 0)
-        await take({ type: 'line', line: text }, keepOpen);
-      else await take(row.effect, keepOpen);
+        await take({ type: 'line', line: text }, staysOpen);
+      else await take(row.effect, staysOpen);
     },
     recall(by) {
       const lines = lineHistoryOf(clusterOf(live));
