@@ -78,7 +78,12 @@ function EventsList({ initial }: { readonly initial: readonly LineFamily[] | nul
           )}
         </div>
       ) : (
-        <Rows lines={shown} chosen={chosen && lineKey(chosen.line)} onChoose={setLast} />
+        <Rows
+          key={families?.join()}
+          lines={shown}
+          chosen={chosen && lineKey(chosen.line)}
+          onChoose={setLast}
+        />
       )}
       {chosen === null ? <HiddenHeartbeats /> : <ChosenLine {...chosen} />}
     </section>
@@ -131,7 +136,14 @@ interface RowsProps {
   readonly onChoose: (chosen: Chosen) => void;
 }
 
-function Rows({ lines, chosen, onChoose }: RowsProps) {
+const newestRecord = (lines: readonly ListLine[]): number => lines.at(-1)?.n ?? -1;
+
+function Rows({ lines: current, chosen, onChoose }: RowsProps) {
+  // The lines stand still while the list is scrolled, because new ones would push the user's place off its end in seconds.
+  const [held, setHeld] = useState<readonly ListLine[] | null>(null);
+  // Going back in time, or undoing, takes away lines that the list must not go on showing.
+  if (held !== null && newestRecord(current) < newestRecord(held)) setHeld(current);
+  const lines = held ?? current;
   const { violations, playing } = useSessionState();
   const witnessRecords = useMemo(
     () => violations.flatMap((found) => found.witnesses.map(({ n }) => n)),
@@ -156,6 +168,7 @@ function Rows({ lines, chosen, onChoose }: RowsProps) {
       style={{ '--left-out': (listedCount - drawnCount) * ROW_HEIGHT } as CSSProperties}
       onScroll={({ currentTarget: { scrollHeight, scrollTop, clientHeight } }) => {
         const below = scrollHeight - scrollTop - clientHeight;
+        setHeld(scrollTop > 0 ? lines : null);
         if (scrollTop === 0) setLimit(INITIAL_LINES);
         else if (below < clientHeight) setLimit(Math.min(LINES_MAX, limit + INITIAL_LINES));
       }}
