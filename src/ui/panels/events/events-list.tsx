@@ -122,7 +122,7 @@ function HeartbeatCount() {
   return (
     <p className="job-foot events-hidden">
       {t(
-        'Heartbeats are hidden at this speed: {sent, number} sent, {lost, plural, =0 {none} other {#}} lost.',
+        'The picture hides heartbeats at this speed: {sent, number} sent, {lost, plural, =0 {none} other {#}} lost.',
         { sent, lost },
       )}
     </p>
