@@ -1,6 +1,7 @@
 // Renders the timeline's Leader row: who led when, the leaderless periods, and the campaigns that did not win.
 
 import { GrowingBand } from './time-band.tsx';
+import { crossingsOf } from './timeline-commands.tsx';
 import type { PartProps } from './timeline-model.ts';
 
 /** `size` is the font size. */
@@ -8,7 +9,14 @@ export const LeaderRow = ({ model, layout, rows, size }: PartProps & { readonly 
   <>
     {model.bands.map(({ key, ...band }) => (
       <g key={key}>
-        <GrowingBand {...band} layout={layout} y={rows.band} height={rows.bandHeight} size={size} />
+        <GrowingBand
+          {...band}
+          layout={layout}
+          y={rows.band}
+          height={rows.bandHeight}
+          size={size}
+          crossings={crossingsOf({ model, layout, rows })}
+        />
         {band.kind === 'led' && band.from >= layout.window.from && (
           <path
             data-mark="elected"

@@ -11,11 +11,12 @@ interface PinnedProps {
   /** The vertical extent, from the top of the first band to the bottom of the last. */
   readonly top: number;
   readonly height: number;
+  readonly crossings: readonly number[];
 }
 
 const GAP = 3;
 
-export function PinnedBands({ timeline, layout, top, height }: PinnedProps) {
+export function PinnedBands({ timeline, layout, top, height, crossings }: PinnedProps) {
   const pitch = height / timeline.names.length;
   const rowHeight = pitch - GAP;
   const yOf = (row: number) => top + row * pitch;
@@ -45,6 +46,7 @@ export function PinnedBands({ timeline, layout, top, height }: PinnedProps) {
           {...band}
           texts={[text]}
           size={12}
+          crossings={crossings}
           layout={layout}
           y={yOf(band.row)}
           height={rowHeight}

@@ -1,11 +1,12 @@
 // Renders a labeled time band and its axis ticks, for the Leader row, pinned keys and the “What if” view.
 
 import { useRef, type ReactNode } from 'react';
-import { fitting, textWidth } from '../../../language/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { useFrameAndLayout, useLive } from '../../state/cluster/live.ts';
 import { setChanged } from '../../drawing/set-changed.ts';
+import { bandLabel, type BandLabel } from './band-label.ts';
 import type { TimelineLayout } from './timeline-layout.ts';
 
 /** Each kind of band's color. `cloth` is the theme's neutral fill. */
@@ -25,17 +26,16 @@ interface BandProps {
   /** Candidate labels. The longest one that fits is drawn. */
   readonly texts: readonly string[];
   readonly size: number;
+  /** The x coordinates of the vertical lines that are drawn over the band. */
+  readonly crossings?: readonly number[];
 }
 
-const INSET = 9;
-
-const textIn = ({ box, texts, size }: BandProps): string =>
-  box.height < size ? '' : fitting([...texts, ''], size, box.width - INSET - 4);
+const labelOf = ({ box, texts, size, crossings = [] }: BandProps): BandLabel =>
+  bandLabel(box, box.height < size ? [] : texts, size, crossings);
 
 export function Band(props: BandProps): ReactNode {
   const { box, kind, size } = props;
-  const text = textIn(props);
-  const x = box.x + INSET;
+  const { text, x } = labelOf(props);
   const y = box.y + box.height / 2;
   return (
     <g className="band" data-kind={kind} data-tone={TONES[kind]}>
@@ -69,7 +69,8 @@ export function GrowingBand(props: GrowingProps): ReactNode {
   const x = layout.x(from);
   const right = to === null ? layout.right : layout.x(to);
   const band = { ...rest, box: { x, y, height, width: Math.max(0, right - x) } };
-  const needed = INSET + textWidth(textIn(band), rest.size, true) + 3;
+  const label = labelOf(band);
+  const needed = label.x - x + textWidth(label.text, rest.size, true) + 3;
   useFrameAndLayout(() => {
     const end = to ?? source.liveAt();
     const part = (selector: string) => ref.current?.querySelector(selector) ?? null;

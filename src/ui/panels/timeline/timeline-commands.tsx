@@ -65,6 +65,12 @@ export function Labels({ model, layout, rows, more, obstacles, size, leads }: La
   });
 }
 
+/** The x coordinates of those of `Ticks` that run through the row of bands. */
+export const crossingsOf = ({ model, layout }: PartProps): number[] =>
+  [...model.splits, ...model.commands.filter(({ kind }) => kind !== 'asked')].map(({ at }) =>
+    layout.x(at),
+  );
+
 /** The vertical lines for commands and splits. */
 export const Ticks = ({ model, layout, rows }: PartProps) => (
   <>

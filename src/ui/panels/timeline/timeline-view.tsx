@@ -15,7 +15,7 @@ import { LeaderRow } from './leader-row.tsx';
 import { PINNED_SPAN, pinnedTimeline } from './pinned-bands.ts';
 import { PinnedBands } from './pinned-timeline.tsx';
 import { DiscardedPast, NowMark, Playhead, StepLeads, useMarkers, WhySteps } from './playhead.tsx';
-import { Labels, Ticks, type TimelineLabel } from './timeline-commands.tsx';
+import { crossingsOf, Labels, Ticks, type TimelineLabel } from './timeline-commands.tsx';
 import { layoutTimeline, timelineRowsOf } from './timeline-layout.ts';
 import {
   timelineModel,
@@ -102,6 +102,7 @@ export const TimelineView = memo(function TimelineView(props: TimelineViewProps)
             layout={layout}
             top={rows.band}
             height={rows.foot - rows.band}
+            crossings={crossingsOf(part)}
           />
         )}
         {writes !== null && <RegionRows {...part} counts={writes.counts} phone={phone} />}
