@@ -11,6 +11,7 @@ import { keysCreatedBy, spaceOfRequest } from '../../../tikv/client/request.ts';
 import type { Operation } from '../../state/clients.ts';
 import { valueIn } from '../../topics/clients/other-key-space.ts';
 import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
+import { chosenKind } from '../../topics/cluster/chosen-kind.ts';
 import { openOperations } from '../../topics/cluster/selectors.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { newestValue } from '../../state/mvcc.ts';
@@ -66,10 +67,10 @@ const hasTransacted = (world: World): boolean =>
 
 /** Returns the kind that the cluster holds, which is that of a new key, a range or a split point. */
 export function newKeyKind(world: World): KeySpace {
-  const { dialect, settings, kindsWritten } = world;
+  const { dialect, kindsWritten } = world;
   if (dialect.convertsSamples) return commonerKind(world);
-  if (dialect.api !== null) return dialect.api;
-  if (settings['client.raw-keys']) return 'raw';
+  const chosen = chosenKind(world);
+  if (chosen !== null) return chosen;
   const loads = runningLoads(world);
   if (kindsWritten.txn || holdsKind(world, 'txn') || loads.some(({ space }) => space === 'txn'))
     return 'txn';

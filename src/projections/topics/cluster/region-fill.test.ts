@@ -104,3 +104,13 @@ test.each(['delete c', 'delete a', 'put b 2', 'delete-range a z'])(
     expect(regionFill(lab.world, 1)).toMatchObject({ count: 2, unit: 'rows' });
   },
 );
+
+test('an empty Region counts in the unit that its first key will have', async () => {
+  const labs = [
+    await txnLabOf(),
+    await txnLabOf(7, { settings: { 'client.raw-keys': true } }),
+    await labOf(),
+  ];
+  for (const lab of labs) await runAll(lab, ['wait 3s']);
+  expect(labs.map(({ world }) => regionFill(world, 1)?.unit)).toEqual(['rows', 'keys', 'keys']);
+});

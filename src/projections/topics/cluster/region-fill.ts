@@ -11,6 +11,7 @@ import type { RegionState } from '../../state/cluster.ts';
 import type { KeyVersions, LockRow, WriteRow } from '../../state/mvcc.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld, World } from '../../state/world.ts';
+import { chosenKind } from './chosen-kind.ts';
 import { isAtRegionLimit } from './region-limit.ts';
 
 export interface RegionFill {
@@ -95,9 +96,15 @@ function fillOf(
   const maxSize = world.settings['coprocessor.region-max-size'];
   if (size / maxSize > count / maxKeys)
     return { count: size, limit: maxSize, unit: 'bytes', share: size / maxSize };
-  const hasOnlyRawKeys = count === 0 ? !world.kindsWritten.txn : count === data.length;
+  const hasOnlyRawKeys = count === 0 ? expectsRawKeys(world) : count === data.length;
   const unit = hasOnlyRawKeys ? 'keys' : 'rows';
   return { count, limit: maxKeys, unit, share: count / maxKeys };
+}
+
+/** An empty Region counts in the unit of the keys that it is going to get. */
+function expectsRawKeys(world: StableWorld): boolean {
+  const { raw, txn } = world.kindsWritten;
+  return !txn && (raw || (chosenKind(world) ?? world.dialect.firstKind) === 'raw');
 }
 
 function tombstonesIn({ rawTombstones }: StableWorld, { startKey, endKey }: Bounds): Bytes[] {
