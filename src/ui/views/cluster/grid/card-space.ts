@@ -50,7 +50,7 @@ export interface CardSpace extends Size {
   readonly log: Box;
   readonly cellWidth: number;
   readonly isLogNamed: boolean;
-  /** Where the card's notes go. A `tag` lies along the card's edge, inside its row, and a `caption` shows the role if there is no note. */
+  /** Where the card's notes go. A `tag` lies along the card's edge, and a `caption` shows the role if there is no note. */
   readonly note: Box & { readonly kind: 'below' | 'tag' | 'caption' };
   readonly data: Box;
   readonly perLine: number;
@@ -70,14 +70,14 @@ const discIn = (width: number, y: number, size: number): Box => ({
   height: size,
 });
 
-/** A tag takes the line of a log's marks, or else the card's lower edge. It leaves its row only if no tile would fit above it. */
+/** A tag takes the line of a log's marks, or else the card's last line. It crosses the card's edge only if no tile would fit above it. */
 function tagIn(
   { x, width }: Pick<Box, 'x' | 'width'>,
   height: number,
   tilesY: number,
   hasMarks: boolean,
 ): Inside['note'] {
-  const low = Math.max(tilesY + LOWEST_TILE, height + ROW_INSET - TAG_HEIGHT);
+  const low = Math.max(tilesY + LOWEST_TILE, height - 1 - TAG_HEIGHT);
   return { kind: 'tag', x, y: hasMarks ? tilesY - TAG_HEIGHT : low, width, height: TAG_HEIGHT };
 }
 

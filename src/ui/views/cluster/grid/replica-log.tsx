@@ -65,6 +65,9 @@ export function ReplicaLog(props: Props): ReactNode {
   const cells = log.slice(Math.max(0, compacted - 1));
   const first = log[0]?.index ?? Infinity;
   const held = log.filter(({ state }) => state !== 'missing').length;
+  // The lowest two-line cells need closer lines, because their borders and padding take 4 px.
+  const lineHeight =
+    box.height < TWO_LINE_CELL ? undefined : `${Math.min(15, (box.height - 4) / 2)}px`;
   const committed = Math.min(held, commit - first + 1);
   return (
     <LogStrip
@@ -83,7 +86,7 @@ export function ReplicaLog(props: Props): ReactNode {
           <LogCell
             // Marks keep their elements as the log moves on, because replacing them restyles the whole card.
             key={isNamed ? index : `place/${i}`}
-            style={{ width }}
+            style={{ width, lineHeight }}
             state={isDoomed ? 'undone' : state}
             data-joins={(isNamed && isHeld(cells[i + 1])) || undefined}
             data-setup={cell.isSetup}

@@ -36,6 +36,8 @@ interface Props {
 
 /** The size of a pending value relative to the current one. It must match `--size-small`, or the text is clipped. */
 const SMALL_TEXT = 0.8;
+/** The line height of `.tile-face`. */
+const LINE_HEIGHT = 1.2;
 /** The least height of a tile that has a status line below its value. */
 const WITH_NEWS = 60;
 
@@ -107,7 +109,9 @@ function UsualFace({ tile, box }: Props): ReactNode {
   const hasOwnLine = box.height >= (news ? 96 : 56);
   const isInline = extra !== '' && (sizeFor(extra) >= (hasOwnLine ? 16 : 12) || mainText === '');
   const proportional = Math.min((box.height - (news ? 14 : 0)) * 0.4, box.width * 0.3);
-  const largest = isLow || tile.instead !== null ? 16 : clamp(17, proportional, isFaded ? 20 : 42);
+  const wanted = isLow || tile.instead !== null ? 16 : clamp(17, proportional, isFaded ? 20 : 42);
+  // Below the name, the value gets only the height that keeps both lines clear of the border.
+  const largest = isLow ? wanted : Math.min(wanted, (box.height - 4) / LINE_HEIGHT - nameSize);
   return (
     <span className="tile-face">
       <span className="tile-name" style={{ fontSize: nameSize }}>
