@@ -2,6 +2,7 @@
 
 import { openStopped, run } from './support/live-page.ts';
 import { settled } from './support/settled.ts';
+import { stepButton } from './support/steps.ts';
 import { expect, test, type Page } from './support/test.ts';
 
 /** Returns the least distance from the elements that match `selector` to the bottom of their closest `around`. */
@@ -43,4 +44,14 @@ test('a note is inside its card if the tiles can spare the height', async ({ pag
   for (const line of [...lines, 'wait 3s', 'kill leader', 'wait 700ms']) await run(page, line);
   const notes = '.replica-note[data-place="tag"] > span:visible';
   expect(await roomBelow(page, notes, '.replica-card')).toBeGreaterThanOrEqual(1);
+});
+
+test('on a phone, the field for another key grows with the key', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 780 });
+  await openStopped(page, '?bench=transactions&seed=7&host=one&storage=memory');
+  for (const line of ['wait 3s', 'try step read joe', 'wait 2s']) await run(page, line);
+  await stepButton(page, 'c1', 'Write').click();
+  const field = page.locator('.step-prompt input');
+  await field.fill('alexandra');
+  expect(await field.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
 });
