@@ -2,9 +2,11 @@
 // LOOM_NARRATOR_RUNS sets the number of mixes.
 
 import { expect, test } from 'vitest';
+import { must } from '../../../base/assert.ts';
 import { below, newRng } from '../../../base/rng.ts';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import {
+  hearFor,
   listener,
   narrationText,
   type TimedNarration,
@@ -14,6 +16,7 @@ import { nodeName } from '../../state/format.ts';
 import { leaderOfKey } from '../../topics/transactions/key-lookup.ts';
 import { lockedKeys } from '../../topics/transactions/transaction.ts';
 import { everyNth, sampled } from '../../../testing/harness/whole-matrix.ts';
+import { faultStory } from './faults.ts';
 
 /**
  * Starts a cluster with two Regions. S1 leads the one with `ann`, `joesLeader` leads the one with `joe`, and S3 leads
@@ -115,4 +118,23 @@ test.each(SEEDS)('every claim holds in random mix %i', async (seed) => {
   for (const line of repairs) await lab.run(line);
   await hear([]);
   expect(problems.slice(0, 3)).toEqual([]);
+});
+
+test('the store that ended an outage keeps the credit after PD moves the leader on', async () => {
+  const session = await listener(2);
+  const { lab, problems } = session;
+  await runAll(lab, ['tune replicas 5', 'wait 8s']);
+  await hearFor(session, 4, 'try kill');
+  const winner = must(leaderOfKey(lab.world, 'ann'), 'a new leader');
+  const next = must(
+    ['s4', 's5'].find((store) => store !== winner),
+    'another store',
+  );
+  const issued = must(lab.world.deeds.list.at(-1), 'the kill');
+  const credit = () => faultStory(lab.world, issued)?.narration.then;
+  expect(credit()).toContain(`${nodeName(winner)} took over`);
+  await hearFor(session, 2, `transfer-leader r1 ${next}`);
+  expect(leaderOfKey(lab.world, 'ann')).toBe(next);
+  expect(credit()).toContain(`${nodeName(winner)} took over`);
+  expect(problems).toEqual([]);
 });

@@ -259,15 +259,17 @@ function takenOver(world: World, since: Micros): Narration | null {
   const missing = missingStores(world);
   const changes = mapRegions(world).flatMap((region) => {
     const from = leaderAt(world, region.id, since);
-    const store = leaderOf(world, region.id)?.store;
-    return from !== null && missing.includes(from) && store !== undefined && store !== from
-      ? { region, from, store }
-      : [];
+    // The first winner ended the outage. PD may have moved the leadership to another store since.
+    const store = termSpans(world, region.id).find(
+      ({ leader, leaderFrom }) =>
+        leader !== null && (leaderFrom ?? 0) > since && !missing.includes(leader),
+    )?.leader;
+    return from !== null && missing.includes(from) && store ? { region, from, store } : [];
   });
   if (changes.length === 0) return null;
   const successors = [...new Set(changes.map(({ store }) => store))].toSorted();
   const claims = changes.map(({ region, store }): Claim => ({
-    type: 'leads',
+    type: 'led',
     store,
     region: region.id,
   }));
