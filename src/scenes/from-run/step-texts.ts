@@ -58,7 +58,7 @@ export function actionStep(
     return { ...step, ...textsOf({ what, then }, sideNotes) };
   }
   const { world } = dryRun.lab;
-  const story = storyOf(world, { perspectiveAt: () => AS_USER });
+  const story = storyOf(world, { perspectiveAt: () => AS_USER, keepsActionsWhole: true });
   const actionEvent =
     narration.then === null || GENERAL.has(narration.kind)
       ? story.find(({ kind }) => kind === 'action')

@@ -9,7 +9,7 @@ import { narrate } from '../narrator/narrate.ts';
 import { storyOf } from './story.ts';
 import { whyOf } from '../../../testing/harness/drivers/why-of.ts';
 
-test('each click is listed as one action, and setup commands are not', async () => {
+test('each click is listed as an action, and setup commands are not', async () => {
   const lab = await firstVisit(5);
   const clicks = ['write', 'split', 'move', 'conflict', 'read ann --stale 1s', 'write', 'kill'];
   for (const click of clicks) await runAll(lab, [`try ${click}`, 'wait 3s']);
@@ -42,9 +42,12 @@ test('each click is listed as one action, and setup commands are not', async () 
       "You asked to write eve = 680.",
       "You killed S2.",
       "You restarted S2.",
-      "You killed S3. You started 2 elections at once.",
-      "You asked S1 to compact its log up to entry 16. You restarted S3.",
-      "You asked to write max = 520. You cut S1 off from S2 and S3.",
+      "You killed S3.",
+      "You started 2 elections at once.",
+      "You asked S1 to compact its log up to entry 16.",
+      "You restarted S3.",
+      "You asked to write max = 520.",
+      "You cut S1 off from S2 and S3.",
       "You healed the network.",
       "You set c1 to die mid-commit. You sent 30 from bob to zoe.",
       "You asked to read zoe.",
@@ -58,6 +61,18 @@ test('each click is listed as one action, and setup commands are not', async () 
     perspectiveAt: () => ({ actor: 'lesson', isRuleSecret: false }),
   });
   expect(staged.filter(({ own, text }) => own.length > 0 || text.includes('You'))).toEqual([]);
+});
+
+test.each([
+  [['try cut'], 'partition', /^You cut S\d off from S\d and S\d\.$/],
+  [['try tie'], 'campaign', /^You started 2 elections at once\.$/],
+  [['try tie', 'wait 5s', 'try snapshot'], 'restart', /^You restarted S\d\.$/],
+])('after %j, the %s that had to wait is listed at its own time', async (lines, type, text) => {
+  const lab = await firstVisit(5);
+  await runAll(lab, [...lines, 'wait 5s']);
+  const issued = lab.world.deeds.list.findLast(({ command }) => command.type === type);
+  const row = storyOf(lab.world).find(({ own }) => own.some((command) => command.type === type));
+  expect(row).toMatchObject({ at: issued?.at, text: expect.stringMatching(text) });
 });
 
 test('consecutive setups share a row', async () => {

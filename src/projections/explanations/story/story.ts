@@ -1,5 +1,5 @@
 // Builds the story: the list in the UI that recounts a run, with one row per user action (however many commands it
-// took) and one per outcome.
+// took) and one per outcome. A part of an action that had to wait gets a row at its own time.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { isUserIssuable, type Command } from '../../../sim/command.ts';
@@ -47,6 +47,8 @@ export interface StoryOptions {
   readonly perspectiveAt?: PerspectiveAt;
   /** The facts stated by the current headline. Outcomes that it covers get no row yet, to avoid showing them twice. */
   readonly claims?: readonly Claim[];
+  /** Gives each action a single row, for callers that quote its text without a time. */
+  readonly keepsActionsWhole?: boolean;
 }
 
 /** One command of a user action. Requests have no `item`, because the activity list shows only their responses. */
@@ -96,7 +98,9 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
   userCommands.sort((a, b) => a.record - b.record);
   for (const action of new Set(userCommands.map((step) => step.action))) {
     const commands = userCommands.filter((step) => step.action === action);
-    rows.push(...actionRow(world, commands, perspectiveAt));
+    const main = mainCommandsOf(commands);
+    for (const part of options.keepsActionsWhole ? [main] : timedParts(main))
+      rows.push(...actionRow(world, part, impliedTxn(commands), perspectiveAt));
   }
   rows.sort((a, b) => b.at - a.at || (b.record ?? world.records) - (a.record ?? world.records));
   const isHidden = reloadNoiseFilter(world, userCommands[0]?.record ?? Infinity);
@@ -126,12 +130,26 @@ function withJoinedSetup(rows: readonly StoryRow[]): StoryRow[] {
   return joined;
 }
 
+/**
+ * Splits an action wherever it waits and then does something else, such as cutting off a leader once it has logged a
+ * write. Commands of one type stay together, because one sentence sums them up.
+ */
+function timedParts(commands: readonly ActionCommand[]): ActionCommand[][] {
+  const parts: ActionCommand[][] = [];
+  for (const each of commands) {
+    const part = parts.at(-1) ?? [];
+    if (part[0]?.at === each.at || part.at(-1)?.command.type === each.command.type) part.push(each);
+    else parts.push([each]);
+  }
+  return parts;
+}
+
 function actionRow(
   world: World,
-  all: readonly ActionCommand[],
+  commands: readonly ActionCommand[],
+  txn: string | null,
   perspectiveAt: PerspectiveAt,
 ): StoryRow[] {
-  const commands = mainCommandsOf(all);
   const [first] = commands;
   if (first === undefined) return [];
   const { at, record, op } = first;
@@ -142,7 +160,7 @@ function actionRow(
     step || first.command.type === 'continue-commit' ? operationOfCommand(world, first) : null;
   const text =
     clientOp === null
-      ? actionText(commands, perspective, impliedTxn(all))
+      ? actionText(commands, perspective, txn)
       : t('{actor} asked {client} to {operation}.', {
           actor: actorSubject(perspective.actor),
           client: requesterName(world, clientOp),

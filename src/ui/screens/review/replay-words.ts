@@ -36,7 +36,8 @@ export function actionSentences({ actions, frames }: Film, actor: Actor): string
     const first = frames.findIndex((frame) => frame.actions > i);
     const since = frames[first - 1]?.world.records ?? 0;
     const world = frames[first]?.world;
-    const rows = world === undefined ? [] : storyOf(world, { perspectiveAt });
+    const rows =
+      world === undefined ? [] : storyOf(world, { perspectiveAt, keepsActionsWhole: true });
     const row = rows.find(({ kind, record }) => kind === 'action' && (record ?? 0) >= since);
     return row?.text ?? commandsOf(action);
   });
