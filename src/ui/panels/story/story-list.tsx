@@ -1,6 +1,6 @@
 // Lists the user's actions and their results, newest first. Clicking a row jumps to its time and offers “Why?”.
 
-import { useState, type CSSProperties, type ReactNode } from 'react';
+import { useState, type CSSProperties, type KeyboardEvent, type ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Claim } from '../../../projections/explanations/narrator/narration.ts';
 import { storyOf, type StoryRow } from '../../../projections/explanations/story/story.ts';
@@ -12,6 +12,7 @@ import { itemSubject } from '../../../projections/explanations/actions/headline-
 import { targetOf, type WhyTarget } from '../../state/selection/why-store.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { canUndo, undoAction } from '../../actions/undo.ts';
+import { focusByArrows } from '../../components/arrow-focus.ts';
 import { Button } from '../../components/button.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { withCommandKey } from '../../navigation/keys.ts';
@@ -70,6 +71,11 @@ function showRow(live: Live, { at, record }: StoryRow, rows: readonly StoryRow[]
   return showMoment(live, at, Math.max(record, beforeNext));
 }
 
+/** Left and Right keep moving through time, so that the user can step on from a row's moment. */
+function focusRowByArrows(event: KeyboardEvent<HTMLElement>): void {
+  if (event.key === 'ArrowUp' || event.key === 'ArrowDown') focusByArrows('.story-moment')(event);
+}
+
 /** `claims` are the facts that the headline above already reports, which the list leaves out. */
 export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): ReactNode {
   const live = useLive();
@@ -80,16 +86,25 @@ export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): R
   const isLater = ({ at, record }: StoryRow): boolean =>
     past !== null && (at === past.at ? (record ?? 0) >= past.records : at > past.at);
   const [chosen, setChosen] = useState<number | null>(null);
+  const [focused, setFocused] = useState<string | undefined>();
   const current =
     rows.find((row) => row.record === chosen && row.at === shownAt && !isLater(row)) ??
     rows.find((row) => past !== null && !isLater(row));
   const newest = newestUserRow(rows);
   const keys = keysOf(rows);
+  // The rows share a Tab stop. It returns to the top, so that tabbing past the story does not scroll the headline away.
+  const tabStop = keys.find((key) => key === focused) ?? keys[0];
   if (rows.length === 0) return <p className="panel-empty">{t('Nothing has happened yet.')}</p>;
   const clockLength = shortClock(Math.max(...rows.map(({ at }) => at))).length;
   const style = { '--clock-length': clockLength } as CSSProperties;
   return (
-    <ol className="story" aria-label={t('Story')} style={style}>
+    <ol
+      className="story"
+      aria-label={t('Story')}
+      style={style}
+      onKeyDown={focusRowByArrows}
+      onBlur={() => setFocused(undefined)}
+    >
       {rows.map((row, i) => (
         <Row
           key={keys[i]}
@@ -97,6 +112,8 @@ export function StoryList({ claims }: { readonly claims?: readonly Claim[] }): R
           isCurrent={row === current}
           isLater={isLater(row)}
           isNewest={row === newest}
+          isTabStop={keys[i] === tabStop}
+          onFocus={() => setFocused(keys[i])}
           onChoose={() => {
             setChosen(row.record);
             showRow(live, row, rows);
@@ -115,7 +132,13 @@ export function NewestAction(): ReactNode {
   return (
     <ol className="story newest-action" aria-label={t('Story')}>
       {row !== undefined && (
-        <Row row={row} isCurrent={false} isNewest onChoose={() => showRow(live, row, rows)} />
+        <Row
+          row={row}
+          isCurrent={false}
+          isNewest
+          isTabStop
+          onChoose={() => showRow(live, row, rows)}
+        />
       )}
     </ol>
   );
@@ -129,6 +152,8 @@ interface RowProps {
   readonly isLater?: boolean;
   /** Whether this is the user's latest action. */
   readonly isNewest: boolean;
+  readonly isTabStop: boolean;
+  readonly onFocus?: () => void;
   readonly onChoose: () => void;
 }
 
@@ -139,18 +164,33 @@ function subjectOf({ op, record, item }: StoryRow): WhyTarget | null {
   return subject && targetOf(subject);
 }
 
-function Row({ row, isCurrent, isLater, isNewest, onChoose }: RowProps): ReactNode {
+function Row({
+  row,
+  isCurrent,
+  isLater,
+  isNewest,
+  isTabStop,
+  onFocus,
+  onChoose,
+}: RowProps): ReactNode {
   const live = useLive();
   const { kind, at, text, own } = row;
   const firstCommand = own[0] && { at, command: own[0] };
   // A write's headline often replaces that of a catch-up at once, so its row is the lasting way to the reason.
   const subject = isCurrent || row.item?.type === 'caught-up' ? subjectOf(row) : null;
+  const linkTabIndex = isTabStop || isNewest ? 0 : -1;
   return (
-    <li data-kind={kind} data-later={isLater || undefined} aria-current={isCurrent || undefined}>
+    <li
+      data-kind={kind}
+      data-later={isLater || undefined}
+      aria-current={isCurrent || undefined}
+      onFocus={onFocus}
+    >
       {/* The text is outside the button, so that the links can share its last line. */}
       <button
         type="button"
         className="story-moment"
+        tabIndex={isTabStop ? 0 : -1}
         aria-label={paragraph([shortClock(at), text])}
         onClick={onChoose}
       >
@@ -162,7 +202,7 @@ function Row({ row, isCurrent, isLater, isNewest, onChoose }: RowProps): ReactNo
         </span>
         <span className="story-links">
           {subject !== null && (
-            <Button look="text" onClick={() => askWhy(live, subject)}>
+            <Button look="text" tabIndex={linkTabIndex} onClick={() => askWhy(live, subject)}>
               {t('Why?')}
             </Button>
           )}
@@ -176,7 +216,11 @@ function Row({ row, isCurrent, isLater, isNewest, onChoose }: RowProps): ReactNo
             </Button>
           )}
           {firstCommand && (isNewest || isCurrent) && (
-            <Button look="text" onClick={() => openWhatIf(live.session, firstCommand)}>
+            <Button
+              look="text"
+              tabIndex={linkTabIndex}
+              onClick={() => openWhatIf(live.session, firstCommand)}
+            >
               {t('What if')}
             </Button>
           )}

@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { onlyRegionOf } from '../../../projections/explanations/actions/headline-links.ts';
 import { familyOf } from '../../../projections/pictures/views/names.ts';
+import { isUserIssuable } from '../../../sim/command.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { showRegion } from '../../actions/table/one-region-actions.ts';
 import { Button } from '../../components/button.tsx';
@@ -12,7 +13,7 @@ import { Loading } from '../../components/loading.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
 import { unbroken } from '../../drawing/words.ts';
-import { useModel } from '../../state/cluster/live.ts';
+import { useLiveModel, useModel } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { closeSide, showSide } from '../../state/selection/panels.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
@@ -38,9 +39,18 @@ export function StoryPanel(): ReactNode {
   const ViewPanel = (hasEvent ? EventPanel : undefined) ?? Panel;
   // Hide the action list if the view has its own panel, or is the step table, which already shows what happened.
   const hasStory = ViewPanel === undefined && view !== 'steps';
+  const body = useRef<HTMLDivElement>(null);
+  const newestAction = useLiveModel(
+    ({ deeds }) => deeds.list.findLast(({ command }) => isUserIssuable(command))?.action,
+    [],
+  );
+  // The headline reports on each new action, so it comes back if the user has scrolled down to older rows.
+  useLayoutEffect(() => {
+    if (hasStory && body.current !== null) body.current.scrollTop = 0;
+  }, [hasStory, newestAction]);
   return (
     <section className="job story-panel" aria-label={t('Now')}>
-      <WholeLines className="job-body">
+      <WholeLines className="job-body" ref={body}>
         {note !== null && <WatchedNote note={note} />}
         <div ref={head}>
           {/* Omit the explanation while a diagram is open, because the diagram has its own. */}
