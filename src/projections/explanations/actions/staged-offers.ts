@@ -24,9 +24,19 @@ import {
   requestCommands,
   unavailable,
   type ActionOffer,
+  type STAGED_ACTIONS,
   simplePlan,
 } from './offer.ts';
 import { hasLeftLocks } from '../../topics/transactions/left-behind.ts';
+
+/** The actions' names. A plan for `snapshot` also knows which store it brings back, and names that store instead. */
+export const STAGED_LABELS: Readonly<Record<(typeof STAGED_ACTIONS)[number], () => string>> = {
+  tie: () => t('Try for a tied election'),
+  cut: () => t('Cut off the leader mid-write'),
+  abandon: () => t('Kill the client mid-transfer'),
+  reader: () => t('Send a reader'),
+  snapshot: () => t('Trim the log and bring a follower back'),
+};
 
 /** Returns the leader followed by its followers, or an empty list if the followers could not replace it. */
 function leaderAndSuccessors(world: World, region: RegionId): NodeId[] {
@@ -49,7 +59,7 @@ export function tieOffer(world: World): ActionOffer {
   for (const { id: region } of mapRegions(world)) {
     const [leader, ...others] = leaderAndSuccessors(world, region);
     if (leader === undefined) continue;
-    const plan = simplePlan(t('Try for a tied election'), [
+    const plan = simplePlan(STAGED_LABELS.tie(), [
       { type: 'kill', node: leader },
       ...others.map((node): Command => ({ type: 'campaign', node, region })),
     ]);
@@ -88,7 +98,7 @@ export function cutOffer(world: World): ActionOffer {
     ...requestCommands(client, write),
     { type: 'partition', groups: [[leader], others], oneWay: false },
   ];
-  const hint = t('Cut off the leader mid-write');
+  const hint = STAGED_LABELS.cut();
   const offer = withSetup(world, { hint, clients: [client], commands });
   // Partition only after the prewrite is in the log, because an isolated leader would fail the read that precedes it.
   return offer.ok ? { ...offer, waits: { before: 'partition', until: isLastWriteLogged } } : offer;
@@ -110,7 +120,7 @@ export function abandonOffer(world: World): ActionOffer {
         : 'before-answer';
     return [{ type: 'kill-at', node: command.client, step }, command];
   });
-  return { ...offer, hint: t('Kill the client mid-transfer'), commands };
+  return { ...offer, hint: STAGED_LABELS.abandon(), commands };
 }
 
 /** How long a reader may take to clean up a resolved lock, which it does after returning its result. */
@@ -144,7 +154,7 @@ export function readerOffer(world: World): ActionOffer {
     const other = txn.buffer.find(([each]) => each !== key)?.[0] ?? freeNames(world).next().value;
     const keys = key === txn.primary ? [key, other] : [key];
     const commands = requestCommands(client, [{ type: 'read', keys, at: null }]);
-    return simplePlan(t('Send a reader'), commands, [client]);
+    return simplePlan(STAGED_LABELS.reader(), commands, [client]);
   }
   return unavailable(t('No dead client has left a lock.'));
 }

@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { printCommand } from '../../../lab/commands/print-command.ts';
+import { namesOf } from '../../../lab/console/completions.ts';
 import { readLine } from '../../../lab/console/console.ts';
 import { catalogOf, languageOf } from '../../../language/catalog.ts';
 import { setLanguage } from '../../../language/translate.ts';
@@ -17,6 +18,7 @@ import { useNavigation } from '../../navigation/navigate.ts';
 import type { Route } from '../../navigation/route.ts';
 import { staticSession } from '../../app/static-page.ts';
 import { searchActions } from '../../app/palette/action-search.ts';
+import { listingFor } from '../../app/palette/rows.ts';
 import { registerBar } from '../../state/selection/entities.ts';
 import { setViewer, useViewer, type Entity } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
@@ -232,7 +234,7 @@ test('with many Regions, the palette gets the one in focus and those that are na
   expect(ids.length).toBeGreaterThan(12);
   expect(listed('')).toEqual(new Set([1]));
   expect(listed(`merge Region ${ids[3]}`)).toEqual(new Set([1, ids[3]]));
-  expect(allActions(live).length).toBeLessThan(550);
+  expect(allActions(live).length).toBeLessThan(555);
 });
 
 test('a store asks for the Region of an election, and the palette finds any that is named', () => {
@@ -271,6 +273,44 @@ test('a shortcut acts on the selection only while its bar is visible, and never 
   show({ screen: 'bench' });
   hide();
   expect(idOf('K')).toBe('tool-kill');
+});
+
+/** Returns the row that Enter picks in the palette. */
+function rowEntered(live: Live, text: string, actions = allActions(live, text)) {
+  const { sections, defaultRowId } = listingFor({
+    text,
+    cursor: text.length,
+    isSearch: false,
+    world: live.source.world,
+    actions,
+    selected: [],
+    library: null,
+    unfolded: [],
+  });
+  return sections.flatMap(({ rows }) => rows).find(({ id }) => id === defaultRowId);
+}
+
+test.each([
+  ['cut off the leader', 'try cut'],
+  ['Cut off the leader mid-write', 'try cut'],
+  ['Try for a tied election', 'try tie'],
+  ['Kill the client mid-transfer', 'try abandon'],
+  ['Send a reader', 'try reader'],
+  ['trim the log', 'try snapshot'],
+])('the palette takes “%s” to mean `%s`', (text, line) => {
+  expect(rowEntered(open('the bank'), text)?.action?.line).toBe(line);
+});
+
+test('Enter runs an action that is typed by its name, even if that begins like a command', () => {
+  const live = open('the bank');
+  const actions = allActions(live);
+  const misses = actions.flatMap(({ title, label, unavailable }) => {
+    const name = title ?? label;
+    if (unavailable !== undefined || readLine(name, namesOf(live.source.world)).ok) return [];
+    const row = rowEntered(live, name, actions);
+    return row?.title === name && row.action ? [] : `${name}: ${row?.title}, ${row?.note}`;
+  });
+  expect(misses).toEqual([]);
 });
 
 test('the palette finds the way to a deadlock, in English and in Chinese', () => {

@@ -14,7 +14,7 @@ import { goToBank } from '../open-bank.ts';
 import { issueAll } from '../apply-tool.ts';
 import { placed, type Action, type ActionDef } from './action.ts';
 import { noClient } from '../key-requests.ts';
-import { requestsActions, tryActions } from './try-actions.ts';
+import { requestsActions, stagedActions, tryActions } from './try-actions.ts';
 import { switchStaleReads } from '../../../projections/explanations/actions/offer.ts';
 import { advice } from '../../../projections/topics/wording/advice.ts';
 
@@ -70,6 +70,7 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
   });
   return [
     ...tryActions(world),
+    ...stagedActions(world),
     ...requestsActions(world),
     ...changes.map((action) => ({ ...action, heading })),
   ];

@@ -5,7 +5,11 @@ import { printTry } from '../../../lab/commands/print-try-request.ts';
 import { t } from '../../../language/translate.ts';
 import { offerOf } from '../../../projections/explanations/actions/offers.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { TryRequest } from '../../../projections/explanations/actions/offer.ts';
+import {
+  STAGED_ACTIONS,
+  type TryRequest,
+} from '../../../projections/explanations/actions/offer.ts';
+import { STAGED_LABELS } from '../../../projections/explanations/actions/staged-offers.ts';
 import {
   lastRequestsChoice,
   REQUESTS_CHOICES,
@@ -83,6 +87,27 @@ export const tryActions = (world: World): Action[] =>
         return tryEntry(world, { type }).unavailable;
       },
       run: ({ session }) => void runTry(session, type),
+    };
+  });
+
+/** The palette's entries for the turning points, whose buttons appear only when the headline suggests them. */
+export const stagedActions = (world: World): Action[] =>
+  STAGED_ACTIONS.map((type) => {
+    const line = printTry({ type });
+    return {
+      id: `try-${type}`,
+      label: STAGED_LABELS[type](),
+      get title() {
+        return type === 'snapshot' ? tryEntry(world, { type }).hint : undefined;
+      },
+      icon: TRY_ICONS[type],
+      place: 'own',
+      section: 'change',
+      line,
+      get unavailable() {
+        return tryEntry(world, { type }).unavailable;
+      },
+      run: ({ session }) => void runLine(session, line),
     };
   });
 

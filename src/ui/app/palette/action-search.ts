@@ -4,7 +4,7 @@
 import { t } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { Action } from '../../actions/table/action.ts';
-import { matchesWord, firstWordOf, formsIn, queryWords, stemOf } from '../search/words.ts';
+import { matchesWord, firstWordOf, formsIn, queryWords, stemOf, wordsOf } from '../search/words.ts';
 import { actionRow, linesOfAction, type PaletteSection } from './row.ts';
 
 export interface FoundAction {
@@ -14,6 +14,8 @@ export interface FoundAction {
    * action can be the default that Enter runs.
    */
   readonly isNamed: boolean;
+  /** Whether the query is the action's whole name, apart from case and punctuation. */
+  readonly isExact: boolean;
 }
 
 /** The menus whose actions only change what is shown. */
@@ -33,6 +35,7 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
     /^\p{L}$/u.test(last) ? forms.some((form) => form.startsWith(last)) : matchesWord(forms, last);
   const spellsOut = (forms: readonly string[]): boolean =>
     hasLast(forms) && stems.every((stem) => forms.includes(stem));
+  const typed = wordsOf(query).join();
   return actions
     .flatMap((action) => {
       const { title, label, keywords = [], heading = '', under = [] } = action;
@@ -44,15 +47,22 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
       // Require a verb, so that typing “leader” and pressing Enter does not run “Kill the leader”.
       const hasVerb =
         DISPLAY_MENUS.has(menuOf(action)) || words.some((word) => matchesWord(verbs, word));
-      const isNamed = hasVerb && spellsOut(formsIn(names));
+      const isExact = wordsOf(title ?? label).join() === typed;
+      const isNamed = isExact || (hasVerb && spellsOut(formsIn(names)));
       // The ranking criteria, most important first. They become the bits of `rank`, and the lowest rank wins.
       const misses = [
         action.unavailable !== undefined,
+        !isExact,
         !isNamed,
         !spellsOut(titleForms),
         !matchesWord(titleForms.slice(0, 1), words[0] ?? ''),
       ];
-      return { action, isNamed, rank: misses.reduce((sum, miss) => 2 * sum + Number(miss), 0) };
+      return {
+        action,
+        isNamed,
+        isExact,
+        rank: misses.reduce((sum, miss) => 2 * sum + Number(miss), 0),
+      };
     })
     .toSorted((a, b) => a.rank - b.rank);
 }

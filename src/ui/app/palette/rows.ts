@@ -217,6 +217,8 @@ function defaultRowOf(query: PaletteQuery, matches: Matches): PaletteRow | null 
   if (read?.ok === false && verb !== null) {
     // The line has a known verb but does not parse. An empty error range means that something is still missing.
     if (verb.words.length === 0) return action && completesVerb(action, verb) ? action : line;
+    // An action's name may begin with a verb of the console, as “Cut off S1” does.
+    if (action !== undefined && actions[0]?.isExact) return action;
     if (read.from === read.to || (words.length > 0 && !text.endsWith(' '))) return line;
     if (looksLikeLine(text)) return lessons[0]?.fit === 'name' ? (lesson ?? line) : line;
     return action ?? namedLesson ?? line;
