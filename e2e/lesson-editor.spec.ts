@@ -135,3 +135,27 @@ test('a four-click session becomes a presented lesson with a question in at most
   await expect(page.getByRole('heading', { name: question })).toBeVisible();
   expect(errors).toEqual([]);
 });
+
+test('the preview shows the whole of a long question that was just added', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`/${QUERY}&teachers=write`);
+  await textOf(page).fill(`${LESSON.slice(0, LESSON.indexOf('  - { id: write'))}  - id: write
+    do: put ann 1
+    until: quiet()
+    title: It is written.
+    say: A write is confirmed once a majority of the replicas have it on disk, so it outlives any one of them.
+  - id: cut
+    do: [put zoe 310, partition s1 | s2 s3, kill s2, kill s3]
+    until: 4s
+    say: Nobody is left.`);
+  await expect(footerOf(page)).toContainText('No mistakes');
+  await button(page, 'Add a question').click();
+  await button(page, /^Suppose c1 asked to write zoe.*What reply/).click();
+  await expect(page.getByRole('heading', { name: /What reply/ })).toBeVisible();
+  await settled(page);
+  await shoot(page, 'editor-long-question');
+  const hidden = await page
+    .locator('.lesson')
+    .evaluate((box) => box.scrollHeight - box.clientHeight);
+  expect(hidden).toBeLessThanOrEqual(1);
+});
