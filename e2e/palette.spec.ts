@@ -253,11 +253,11 @@ test('an error is highlighted and runs nothing, and help and why stay open and a
   await button(page, 'partition').click();
   await expect(promptOf(page)).toHaveValue('partition s1|s2,s3');
   await page.keyboard.press('Shift+Enter');
-  await expect(answers(page)).toContainText('You partitioned the network: S1 | S2 and S3');
+  await expect(answers(page)).toContainText('You cut S1 off from S2 and S3');
   await type(page, 'help partition');
   await expect(answers(page)).toContainText('With --oneway');
   await type(page, 'why link s1 s2');
-  await expect(answers(page)).toContainText('You partitioned');
+  await expect(answers(page)).toContainText('You cut S1 off from S2 and S3');
   await expect(answers(page).getByRole('button').first()).toBeVisible();
 });
 

@@ -113,6 +113,18 @@ test('each step gets the questions that its run can answer, most interesting fir
   `);
 });
 
+test('a question about five stores leaves none out, and puts a partition in words', async () => {
+  const offered = await tryAll(
+    lessonOf(
+      { do: ['tune replicas 5'], until: "region('r1').voters.length == 5 && quiet()" },
+      { do: ['partition s1 | s2 s3 s4 s5'], until: '4s' },
+    ),
+  );
+  expect(offered.flat()).toContain(
+    'Suppose we cut S1 off from S2, S3, S4 and S5. Who will lead after 4.0 s? S1 / [S2, S3, S4 or S5] / Nobody',
+  );
+});
+
 test('consecutively added questions put their answers in different positions', async () => {
   let scene = lessonOf(...[2, 3, 4, 5].map((n) => ({ do: [`put ann ${n}`], until: 'quiet()' })));
   for (const index of [1, 2, 3, 4]) {

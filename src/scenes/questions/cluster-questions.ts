@@ -1,7 +1,7 @@
 // Suggests lesson questions about leaders, roles, Regions and replicas.
 
 import { t } from '../../language/translate.ts';
-import { nameIn, nodeName } from '../../projections/state/format.ts';
+import { listed, nameIn, nodeName } from '../../projections/state/format.ts';
 import { storesOf } from '../../projections/topics/cluster/selectors.ts';
 import type { Command } from '../../sim/command.ts';
 import { SECOND, type NodeId } from '../../tikv/ids.ts';
@@ -40,15 +40,34 @@ interface RegionChange {
 /** A question has at most five options, and one of them is “Nobody”. */
 const NODES_MAX = 4;
 
-function leaderChoices(facts: StepFacts, nodes: readonly (NodeId | null)[]): QuestionChoice[] {
-  const offered = [...new Set(runningAmong(facts, nodes))].slice(0, NODES_MAX);
-  return [
-    ...offered.toSorted().map((id) => {
-      const node = nameIn(facts.world, id);
-      return { id, text: node, verdict: t('{node} is the leader.', { node }) };
-    }),
-    { id: 'nobody', text: t('Nobody'), verdict: t('There is no leader.') },
-  ];
+/**
+ * Offers every running node as the next leader, which the expression `leader` gives. If they are too many, all but the
+ * `old` leader share an option, since chance decides among them anyway.
+ */
+function leaderChoices(
+  facts: StepFacts,
+  leader: string,
+  old: NodeId | null,
+  nodes: readonly (NodeId | null)[],
+): Pick<DraftQuestion, 'choices' | 'answer'> {
+  const running = [...new Set(runningAmong(facts, [old, ...nodes]))].toSorted();
+  const choice = (id: string, among: readonly NodeId[]): QuestionChoice => {
+    const names = among.map((each) => nameIn(facts.world, each));
+    const winner = names[among.findIndex((each) => each === facts.evaluate(leader))];
+    const text = listed(names, 'or');
+    return { id, text, verdict: t('{node} is the leader.', { node: winner ?? text }) };
+  };
+  const nobody = { id: 'nobody', text: t('Nobody'), verdict: t('There is no leader.') };
+  const alone = running.filter((id) => running.length <= NODES_MAX || id === old);
+  const choices = alone.map((id) => choice(id, [id]));
+  const others = running.filter((id) => !alone.includes(id));
+  if (others.length === 0)
+    return { choices: [...choices, nobody], answer: `${leader} ?? 'nobody'` };
+  const ifOld = alone.map((id) => `${leader} == '${id}' ? '${id}' : `).join('');
+  return {
+    choices: [...choices, choice('another', others), nobody],
+    answer: `${ifOld}${leader} ? 'another' : 'nobody'`,
+  };
 }
 
 /** Keeps only the nodes that are up or paused, since no student would pick a node that is down. */
@@ -91,8 +110,7 @@ function whoLeads(facts: StepFacts, { was, now }: RegionChange): DraftQuestion |
       facts.after.regions.length === 1 && pdMembers(facts).length === 1
         ? t('Who will lead {when}?', { when })
         : t('Who will lead Region {region} {when}?', { region: now.id, when }),
-    choices: leaderChoices(facts, [now.leader, was.leader, ...now.voters]),
-    answer: `leader('r${now.id}') ?? 'nobody'`,
+    ...leaderChoices(facts, `leader('r${now.id}')`, was.leader, [now.leader, ...now.voters]),
     interest: now.leader === was.leader ? PRIORITY.afterFault : PRIORITY.election,
   };
 }
@@ -195,8 +213,7 @@ function whoLeadsPd(facts: StepFacts): DraftQuestion | null {
     question: t('Which member will lead PD {when}?', {
       when: whenWords(facts, after.pdLeader !== null, nextWord()),
     }),
-    choices: leaderChoices(facts, [after.pdLeader, ...members]),
-    answer: "pdLeader() ?? 'nobody'",
+    ...leaderChoices(facts, 'pdLeader()', before.pdLeader, members),
     interest: PRIORITY.election,
   };
 }

@@ -176,17 +176,6 @@ function commandSentence(
   if (command.type === 'load') return t('{actor} started a load.', { actor });
   if (command.type === 'kill-at' && command.step !== null)
     return t('{actor} set {node} to die mid-commit.', { actor, node });
-  if (
-    command.type === 'partition' &&
-    !command.oneWay &&
-    command.groups.length === 2 &&
-    command.groups.flat().length > 2
-  ) {
-    const [nodes = '', others = ''] = command.groups.map((group) =>
-      listed(group.map((each) => nameIn(issued, each))),
-    );
-    return asSentence(t('{actor} cut {nodes} off from {others}', { actor, nodes, others }));
-  }
   if (command.type === 'join') return t('{actor} added {node}.', { actor, node });
   if (command.type === 'pd' && command.request.type === 'delete-store') {
     const store = nodeName(storeNode(command.request.store));

@@ -55,7 +55,7 @@ test('a backoff is not a wait for an answer, and a follower needs no majority', 
   const text = await outputOf(
     'wait 3s; transfer-leader r1 s1; wait 1s; loss c1 s1 60%; put a 1; wait 9s; loss c1 s1 0%; partition s3|s1,s2; get a --path replica --store s3; wait 1s; wait 4s; why op 2',
   );
-  expect(text).toMatch(/on retrying, after S3 had not answered\.\n.*You partitioned/);
+  expect(text).toMatch(/on retrying, after S3 had not answered\.\n.*You cut S3 off/);
 });
 
 test('the wait for PD’s old lease is measured', async () => {

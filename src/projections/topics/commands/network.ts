@@ -26,14 +26,21 @@ export const networkCommands: WordsTable<NetworkCommand['type']> = {
         const ends = listed(sides);
         return rich('<strong>{actor} cut the link</strong> between {ends}', { actor, ends });
       }
-      return oneWay
-        ? rich(
-            '<strong>{actor} partitioned the network</strong>: {first} can no longer reach {others}',
-            { actor, first, others: listed(others) },
-          )
-        : rich('<strong>{actor} partitioned the network</strong>: {sides}', {
+      if (oneWay)
+        return rich(
+          '<strong>{actor} partitioned the network</strong>: {first} can no longer reach {others}',
+          { actor, first, others: listed(others) },
+        );
+      return groups.length === 2
+        ? rich('<strong>{actor} cut {nodes} off</strong> from {others}', {
             actor,
-            sides: sides.join(' | '),
+            nodes: first,
+            others: listed(others),
+          })
+        : rich('<strong>{actor} partitioned the network</strong> into {count} groups: {sides}', {
+            actor,
+            count: groups.length,
+            sides: sides.join('; '),
           });
     },
     mark: ({ groups }, world) =>

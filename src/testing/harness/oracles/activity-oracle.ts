@@ -150,7 +150,7 @@ const LINE_CHECKS: Claims = [
     (facts, _, at) => wasCommandGiven(facts, at, (c) => c.type === 'heal' && c.node === null),
   ],
   [
-    /^You (?:partitioned the network:|cut) (.+)/,
+    /^You (?:partitioned the network(?: into \d+ groups)?:|cut) (.+)/,
     (facts, [who], at) =>
       wasCommandGiven(
         facts,
