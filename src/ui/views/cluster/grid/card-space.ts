@@ -220,7 +220,7 @@ function inLine(plan: PicturePlan, { width, height }: Size): Inside {
   const logHeight = isLogNamed
     ? named
     : sharesHeight
-      ? clamp(8, height - 26, 13)
+      ? clamp(8, height - 30, 13)
       : Math.min(18, height - 12);
   // A low card without a caption keeps a line below its log for the note.
   const y = Math.max(2, (height - logHeight - (!isTall && caption === 0 ? 17 : 0)) / 2);
@@ -233,7 +233,13 @@ function inLine(plan: PicturePlan, { width, height }: Size): Inside {
     height: 18,
   } as const;
   const beside = { kind: 'caption', x: head.width + 5, y: 0, width: caption, height } as const;
-  const shared = { ...below, kind: 'caption', width: logWidth + 6, height: 15 } as const;
+  const shared = {
+    ...below,
+    kind: 'caption',
+    y: below.y - 1,
+    width: logWidth + 6,
+    height: 15,
+  } as const;
   const dataY = (height - dataHeight) / 2;
   const tag = tagIn({ x, width: free }, height, dataY, false);
   return {

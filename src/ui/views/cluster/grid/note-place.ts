@@ -26,8 +26,11 @@ export function notePlace(layout: Layout, card: CardModel): CardSpace['note'] {
   // A card that has not split yet says so where its second disc will be.
   if (head.width > 64 && height >= 60 && hasYetToSplit(layout, card))
     return { kind: 'caption', x: 10, y: 0, width: head.width - 14, height: head.height };
-  if (note.kind !== 'tag') return note;
   const { x: logLeft, log, cellWidth, isLogNamed } = logSpaceOf(layout, card);
+  // A low one has its disc and its log in another column, which leaves their room to the note.
+  if (note.kind === 'caption' && note.x > 10 && logLeft > left && hasYetToSplit(layout, card))
+    return { ...note, x: 10, y: (head.height - note.height) / 2, width: note.x + note.width - 10 };
+  if (note.kind !== 'tag') return note;
   const held = card.log.findLastIndex(({ state }) => state !== 'missing') + 1;
   // A log that ends before these indexes says so in the place of its cells.
   const end = held === 0 && isLogNamed ? textWidth(logEndWords(card.lastIndex), 14) : 0;
