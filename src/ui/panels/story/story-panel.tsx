@@ -46,7 +46,7 @@ export function StoryPanel(): ReactNode {
   );
   // The headline reports on each new action, so it comes back if the user has scrolled down to older rows.
   useLayoutEffect(() => {
-    if (hasStory && body.current !== null) body.current.scrollTop = 0;
+    if (hasStory && newestAction !== undefined && body.current !== null) body.current.scrollTop = 0;
   }, [hasStory, newestAction]);
   return (
     <section className="job story-panel" aria-label={t('Now')}>

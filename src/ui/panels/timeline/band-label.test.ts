@@ -6,10 +6,10 @@ import { bandLabel } from './band-label.ts';
 const TEXTS = ['S2, term 6', 'S2'];
 
 test.each([
-  ['stays at the start if no line is in its way', 300, [50, 250], 'S2, term 6', 109],
-  ['moves past the lines that would cross it', 300, [170, 140], 'S2, term 6', 179],
-  ['is shortened if no gap has room for it', 100, [150], 'S2', 109],
-  ['is left out if nothing fits', 40, [120], '', 109],
-])('a label %s', (_, width, crossings, text, x) => {
-  expect(bandLabel({ x: 100, width }, TEXTS, 13, crossings)).toEqual({ text, x });
+  ['stays at the start if no line is in its way', 300, [50, 250], { text: 'S2, term 6', x: 109 }],
+  ['moves past the lines that would cross it', 300, [170, 140], { text: 'S2, term 6', x: 179 }],
+  ['is shortened if no gap has room for it', 100, [150], { text: 'S2', x: 109 }],
+  ['is left out if nothing fits', 40, [120], { text: '', x: 109 }],
+])('a label %s', (_, width, crossings, label) => {
+  expect(bandLabel({ x: 100, width }, TEXTS, 13, crossings)).toEqual(label);
 });

@@ -21,7 +21,7 @@ export function MoreBelow({ scroller, height, full }: Props): ReactNode {
     const box = scroller.current;
     if (box === null) return undefined;
     const measure = (): void =>
-      setHasMore(box.scrollHeight - box.scrollTop - box.clientHeight > MARGIN);
+      setHasMore(full - height - box.scrollTop * (height / box.clientHeight) > MARGIN);
     measure();
     box.addEventListener('scroll', measure, { passive: true });
     return () => box.removeEventListener('scroll', measure);
