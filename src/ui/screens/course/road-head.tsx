@@ -27,7 +27,7 @@ export function RoadHead({ earned }: { readonly earned: Achievements }) {
   const isAtStop = verticalRoad && (upNext.kind === 'start' || upNext.kind === 'continue');
   return (
     <div className="road-head">
-      <h1>{t('Learn TiKV in one evening.')}</h1>
+      <h1>{t('Learn TiKV in {minutes} minutes.', { minutes })}</h1>
       <p>
         {seen === STOPS.length
           ? t('You have seen every stop, and that is enough. All the rest is optional.')
@@ -35,10 +35,7 @@ export function RoadHead({ earned }: { readonly earned: Achievements }) {
               phone && seen > 0
                 ? null
                 : t('TiKV is a database that runs on many computers and survives their failures.'),
-              t('These {stops} stops are enough: {minutes} minutes.', {
-                stops: STOPS.length,
-                minutes,
-              }),
+              t('These {stops} stops are enough.', { stops: STOPS.length }),
             ])}
       </p>
       <div className="road-onward">
