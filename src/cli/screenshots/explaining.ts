@@ -100,6 +100,8 @@ export const EXPLAINING_SCREENSHOTS: Readonly<Record<string, ScreenshotScript>> 
   },
   recovery: async (demo) => {
     await onSmallBench(demo, 1, LOST_WRITE);
+    // In a small window, the dialog leaves out the stores and their past.
+    await demo.page.setViewportSize({ width: 1280, height: 940 });
     await chooseInPalette(demo, 'Recover the Regions');
     await demo.loom.getByRole('button', { name: 'Recover and lose one write' }).waitFor();
     return demo.loom.getByRole('dialog');

@@ -205,6 +205,7 @@ test('a changed lesson takes the id of the one from an earlier link, which is ke
     'Who is up?',
     'Who is left? Older version of counting',
   ]);
+  expect(list.has('Remove Who is left? (older version)')).toBe(true);
 });
 
 test('a step that fails names its expectation, and leads back to the step before it', async () => {

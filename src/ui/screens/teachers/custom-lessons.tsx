@@ -122,6 +122,8 @@ function CustomLessonRow({ lesson, say }: { lesson: CustomLesson; say: ShowFeedb
   const { phone } = useScreenKind();
   const { id, text, scene, isStored } = lesson;
   const title = lessonTitle(lesson);
+  // Two versions of a lesson often have the same title, so their buttons need more than that.
+  const name = lesson.sharedId === null ? title : t('{title} (older version)', { title });
   const edit = (): void => openEditor(lesson);
   const copyLink = (ready: Scene) => (): void => {
     const result = sceneAddress(ready, {});
@@ -140,12 +142,12 @@ function CustomLessonRow({ lesson, say }: { lesson: CustomLesson; say: ShowFeedb
       )}
       <LessonNote lesson={lesson} />
       {!isStored && <span className="link-warning">{t('Not stored')}</span>}
-      <Button look="bare" icon="console" hint={t('Edit {title}', { title })} onClick={edit} />
+      <Button look="bare" icon="console" hint={t('Edit {title}', { title: name })} onClick={edit} />
       <RowButtons
-        title={title}
+        title={name}
         copyLink={scene === null || hasMistake(lesson) ? undefined : copyLink(scene)}
         save={() => download(text, `${lesson.sharedId ?? id}.${extensionFor(text)}`)}
-        remove={() => say(removedWords(title), removeScene(id))}
+        remove={() => say(removedWords(name), removeScene(id))}
       />
     </li>
   );
