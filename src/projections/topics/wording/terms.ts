@@ -411,7 +411,7 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
   deadlock: () => ({
     forms: t('deadlock|deadlocks'),
     is: t('Two transactions wait for each other’s locks.'),
-    why: t('Neither can proceed, so one is aborted.'),
+    why: t('Neither can proceed, so one has to roll back.'),
   }),
   'safe point': () => ({
     forms: t('safe point|safe points|safepoint|safepoints'),
