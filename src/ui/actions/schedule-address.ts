@@ -28,7 +28,7 @@ export type ScheduleRoute = RouteTo<'schedule'>;
 export const BLANK = 'new';
 
 /** The engine edition that the page's URL asks for, or else the newest. */
-function pageEdition(): number {
+export function pageEdition(): number {
   const requested = Number(new URLSearchParams(pageSearch()).get('edition'));
   return Number.isInteger(requested) && requested >= FIRST_EDITION && requested < NEWEST_EDITION
     ? requested

@@ -161,6 +161,7 @@ function lineOf(context: PaletteContext, input: PaletteLine['input'], set: SetSt
         return openLesson(live, effect.lesson);
       case 'schedule':
         closePalette();
+        (await import('../../screens/schedule/own-schedules.ts')).keepEnteredSchedule(effect.text);
         await leaveForSchedule(effect);
         return;
       case 'manual':

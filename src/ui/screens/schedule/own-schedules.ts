@@ -3,13 +3,14 @@
 
 import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
-import { printSchedule, printStep } from '../../../schedules/notation/print-schedule.ts';
+import { printStep } from '../../../schedules/notation/print-schedule.ts';
 import { readAnySchedule } from '../../../schedules/notation/read-schedule.ts';
 import {
   readScheduleLink,
   scheduleFragment,
   type WrittenPlan,
 } from '../../../schedules/schedule-link.ts';
+import { pageEdition } from '../../actions/schedule-address.ts';
 import { offerUndo, showNotice } from '../../platform/notices.ts';
 import { storedCollection, type StoredEntry } from '../../platform/stored-collection.ts';
 import { storageFullWords } from '../../platform/web-storage.ts';
@@ -39,19 +40,16 @@ function isEditOf(before: WrittenPlan, after: WrittenPlan): boolean {
   return stepsOf(before).filter((step) => !kept.has(step)).length <= 1;
 }
 
-/** Whether the text has only steps in Loom's own spelling, so that rewriting it loses nothing. */
-function isPrinted({ text, edition }: WrittenPlan): boolean {
-  const read = readAnySchedule(text, edition);
-  return read.ok && printSchedule(read.schedule) === text.trim();
-}
-
 /** Stores a schedule. `previousText` is the text of the user's own schedule that it was made from, if any. */
 export function keepSchedule(written: WrittenPlan, previousText: string | null = null): void {
   const fragment = scheduleFragment(written);
   const same = ownWithText(written.text);
-  if (same?.isStored && scheduleFragment(same.value) === fragment) return;
-  const previous = same ?? (previousText === null ? undefined : ownWithText(previousText));
-  const replaces = previous !== undefined && isEditOf(previous.value, written) ? [previous] : [];
+  const source = previousText === null ? undefined : ownWithText(previousText);
+  const previous = same ?? source;
+  const replaces = [...new Set([same, source])].flatMap((own) =>
+    own !== undefined && isEditOf(own.value, written) ? [own] : [],
+  );
+  if (replaces.length === 1 && same?.isStored && scheduleFragment(same.value) === fragment) return;
   if (ownSchedules.put(fragment, { replaces }).refusal !== null && previous?.isStored !== false)
     showNotice({
       topic: 'progress',
@@ -59,6 +57,11 @@ export function keepSchedule(written: WrittenPlan, previousText: string | null =
         reason: storageFullWords(),
       }),
     });
+}
+
+/** Stores a schedule that the user entered on another screen. */
+export function keepEnteredSchedule(text: string): void {
+  if (readAnySchedule(text).ok) keepSchedule({ text, mode: 'optimistic', edition: pageEdition() });
 }
 
 export function removeSchedule(own: OwnSchedule): void {
@@ -69,6 +72,12 @@ export function removeSchedule(own: OwnSchedule): void {
 interface TextEdit {
   readonly text: string;
   readonly isTyped: boolean;
+}
+
+interface KeptText {
+  readonly text: string;
+  /** Whether Loom wrote this text, as it does after a step is moved. The user's own words and order are never replaced. */
+  readonly isRewritten: boolean;
 }
 
 /**
@@ -82,7 +91,7 @@ export function useKeptSchedule({
   example,
 }: OpenSchedule): (edit: TextEdit) => void {
   const lastEdit = useRef<TextEdit>(null);
-  const kept = useRef<WrittenPlan>(null);
+  const kept = useRef<KeptText>(null);
   useEffect(() => {
     const previous = kept.current;
     const edit = lastEdit.current?.text === text ? lastEdit.current : null;
@@ -90,11 +99,14 @@ export function useKeptSchedule({
       reading !== null &&
       example === undefined &&
       (previous !== null || edit !== null || ownWithText(text) !== undefined);
-    kept.current = isOwn ? { ...plan, text } : null;
-    if (kept.current === null) return;
-    // Any change but typing rewrites the text in Loom's spelling, which must not replace the user's own words.
-    const mayReplace = previous !== null && (edit?.isTyped === true || isPrinted(previous));
-    keepSchedule(kept.current, mayReplace ? previous.text : null);
+    const isRewritten =
+      previous?.text === text
+        ? previous.isRewritten
+        : edit?.isTyped !== true && ownWithText(text) === undefined;
+    kept.current = isOwn ? { text, isRewritten } : null;
+    if (!isOwn) return;
+    const mayReplace = previous !== null && (edit?.isTyped === true || previous.isRewritten);
+    keepSchedule({ ...plan, text }, mayReplace ? previous.text : null);
   }, [text, plan, reading, example]);
   return (edit) => {
     lastEdit.current = edit;

@@ -106,3 +106,23 @@ test('moving a step keeps the text that the user wrote, beside the newest order'
   await page.click('Your last schedule');
   expect(textIn(page)).toBe(moved);
 }, 120_000);
+
+test('a schedule from the palette is kept as it was entered, however often its steps move', async () => {
+  const exercise = 'r1(A) w2(A) c2 w1(A) c1';
+  let page = await openPage('?course&storage=memory');
+  await page.press('{Control>}k{/Control}');
+  await page.fill(page.css('[role=combobox]'), exercise);
+  await page.press('{Enter}');
+  for (const isUndone of [true, false]) {
+    page.css('[data-step] button').focus();
+    await page.press('{ArrowDown}');
+    if (isUndone) await page.click('Undo');
+  }
+  const moved = textIn(page);
+  expect(moved).not.toBe(exercise);
+
+  page = await reload(page);
+  await page.click(page.css('.schedule-title'));
+  expect(page.texts('.schedule-own')).toEqual([exercise]);
+  expect(textIn(page)).toBe(moved);
+}, 120_000);
