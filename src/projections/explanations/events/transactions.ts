@@ -229,12 +229,21 @@ export const transactionLines = {
     return clientLine('conflict', parts);
   },
   'mvcc/read-blocked': ({ readTs, lockTs, key }, { world, name: store }) => {
-    const parts = rich('{store} blocked a read at timestamp {ts}: {key} is locked by {holder}', {
-      store,
-      ts: tsWord(world, readTs),
-      key: shown(key),
-      holder: txnName(world, lockTs),
-    });
+    const locked = shown(key);
+    const holder = txnName(world, lockTs);
+    const parts =
+      readTs === 'max'
+        ? rich('{store} blocked a read of the newest value: {key} is locked by {holder}', {
+            store,
+            key: locked,
+            holder,
+          })
+        : rich('{store} blocked a read at timestamp {ts}: {key} is locked by {holder}', {
+            store,
+            ts: tsWord(world, readTs),
+            key: locked,
+            holder,
+          });
     return clientLine('refused', parts);
   },
 } satisfies LinesTable<'raftstore' | 'client' | 'txn' | 'mvcc'>;

@@ -120,7 +120,7 @@ const OfKind = ({ kind }: { readonly kind: DeeperKind }): ReactNode => (
 const OfChapter = ({ chapter }: { readonly chapter: Chapter }): ReactNode => (
   <section className="deeper-list" aria-label={chapter.title()}>
     <h2 className="deeper-title">
-      {t('Everything about {chapter}', { chapter: chapter.title() })}
+      {t('More from the chapter “{chapter}”', { chapter: chapter.title() })}
     </h2>
     {DEEPER_KINDS.filter((kind) => hasItems(chapter, kind)).map((kind) => (
       <RowGroup key={kind} Heading="h3" {...HEADINGS[kind]()}>
