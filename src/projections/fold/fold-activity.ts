@@ -24,11 +24,12 @@ import {
   type SingleEvent,
   type ActivityTopic,
 } from '../state/activity.ts';
-import { operatorOn, transfersTo } from '../state/pd.ts';
+import { operatorOn } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
 import { hasSetupName } from '../topics/attempts/attempt.ts';
 import { attemptsOf, txnOf } from '../topics/transactions/transaction.ts';
 import { followsHiddenWork, isHiddenEffect, isHiddenWork } from './fold-hidden.ts';
+import { operatorBehindCampaign } from './fold-moves.ts';
 import { isNewer } from './fold-region.ts';
 import { leaderGap } from '../topics/raft/succession.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
@@ -144,8 +145,7 @@ export function noteElection(
   const isOnlyRegion = !hasManyRegions(world);
   const isFirst = termSpans(world, region).every(({ leader }) => leader === null);
   if (isFirst && world.timeline.splits.some(({ made }) => made === region)) return;
-  const operator = operatorOn(world.pd, region);
-  if (operator !== null && transfersTo(operator, store)) return;
+  if (operatorBehindCampaign(world, store, region) !== null) return;
   const earlier = mergeableItem(world, 'elections');
   const regions = [...new Set([...(earlier?.regions ?? []), region])];
   const stores = [...new Set([...(earlier?.stores ?? []), store])];
@@ -228,9 +228,11 @@ export function notePd(world: World, at: Micros, member: NodeId, event: PdEvent)
       putSingle(world, at, 'store-empty', { type: 'store-empty', store: node });
   }
   if (event.type !== 'pd/operator-ended' || event.status !== 'SUCCESS') return;
-  const plan = world.pd.operators[event.operator]?.plan;
+  const { plan, transfer } = world.pd.operators[event.operator] ?? {};
   const type = plan === undefined ? null : moveKind(plan);
   if (plan === undefined || type === null) return;
+  // An operator also succeeds if its target wins an ordinary election, which has an item of its own.
+  if (type === 'leader-moves' && !transfer?.hasMadeLeader) return;
   const replicasPerStore = plan.reason.type === 'size' ? replicasOnEach(world) : null;
   putActivity(world, at, { type, plan, each: replicasPerStore }, mergeableItem(world, type));
 }

@@ -23,14 +23,26 @@ function markMove(world: World, id: RegionId, move: Move): void {
 const initiatorOf = ({ plan }: OperatorState): MoveMark['by'] =>
   plan.reason.type === 'asked' ? 'user' : 'pd';
 
-/** Records a leader change as a move if PD or the user ordered it. Call before adding the new term to the timeline. */
+const isInTransfer = (world: World, store: NodeId, region: RegionId): boolean =>
+  world.replicas[store]?.[region]?.campaign?.isTransfer === true;
+
+/** Returns the operator whose transfer started this store's campaign. Its target can also campaign on its own. */
+export function operatorBehindCampaign(
+  world: World,
+  store: NodeId,
+  region: RegionId,
+): OperatorState | null {
+  const operator = isInTransfer(world, store, region) ? operatorOn(world.pd, region) : null;
+  return operator !== null && transfersTo(operator, store) ? operator : null;
+}
+
+/** Records a leader change as a move if a transfer by PD or the user made it. Call before the store's campaign ends. */
 export function markLeaderMove(world: World, at: Micros, region: RegionId, to: NodeId): void {
   const last = world.timeline.terms[region]?.findLast(({ leader }) => leader !== null);
-  if (!last?.leader || last.leader === to) return;
+  if (!last?.leader || last.leader === to || !isInTransfer(world, to, region)) return;
   const move = { at, part: 'leader', from: last.leader, to } as const;
-  const operator = operatorOn(world.pd, region);
-  if (operator !== null && transfersTo(operator, to))
-    return markMove(world, region, { ...move, by: initiatorOf(operator) });
+  const operator = operatorBehindCampaign(world, to, region);
+  if (operator !== null) return markMove(world, region, { ...move, by: initiatorOf(operator) });
   const isByUser = world.deeds.list.some(
     ({ at: givenAt, command }) =>
       command.type === 'admin' &&

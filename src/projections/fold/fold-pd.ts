@@ -8,10 +8,10 @@ import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { StoreInfo } from '../../tikv/pd/message.ts';
 import { foldRecoveryStage, forgetRecovery } from './fold-recovery.ts';
 import { dropMergeOrders } from './fold-merge.ts';
-import { markReplicaMove } from './fold-moves.ts';
+import { markReplicaMove, operatorBehindCampaign } from './fold-moves.ts';
 import { foldPdRefusal } from './undo.ts';
 import { own, ownEntry, type Writable } from '../state/copy-on-write.ts';
-import { ENDED_OPERATORS_KEPT, operatorOn, type PdState } from '../state/pd.ts';
+import { ENDED_OPERATORS_KEPT, operatorOn, type OperatorState, type PdState } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
 
 export function foldPd(world: World, at: Micros, event: PdEvent): void {
@@ -119,13 +119,28 @@ function foldOperator(world: World, pd: Writable<PdState>, at: Micros, event: Pd
 export function foldOrder(
   world: World,
   store: NodeId,
-  { region, refused }: { readonly region: RegionId; readonly refused: string | null },
+  { region, order, refused }: EventOfType<'raftstore/order-received'>,
 ): void {
-  const operator = operatorOn(world.pd, region);
-  if (operator === null) return;
-  const state = ownEntry(world, own(world, own(world, world, 'pd'), 'operators'), operator.plan.id);
-  if (state !== undefined) state.rejected = refused === null ? null : { store, reason: refused };
+  const state = ownOperator(world, operatorOn(world.pd, region));
+  if (state === undefined) return;
+  state.rejected = refused === null ? null : { store, reason: refused };
+  if (order === 'transfer-leader' && refused === null && state.transfer?.step !== state.step)
+    state.transfer = { step: state.step, hasMadeLeader: false };
 }
+
+/** Records that PD's transfer made this store the leader, if it did. Call before the store's campaign ends. */
+export function foldTransferWon(world: World, store: NodeId, region: RegionId): void {
+  const state = ownOperator(world, operatorBehindCampaign(world, store, region));
+  if (state !== undefined) state.transfer = { step: state.step, hasMadeLeader: true };
+}
+
+const ownOperator = (
+  world: World,
+  operator: OperatorState | null,
+): Writable<OperatorState> | undefined =>
+  operator === null
+    ? undefined
+    : ownEntry(world, own(world, own(world, world, 'pd'), 'operators'), operator.plan.id);
 
 /**
  * Records that PD's order failed after the leader accepted it: the target declined leadership, or the split was not
@@ -142,7 +157,8 @@ export function foldLateRefusal(
     step?.type === 'TransferLeader'
       ? command === 'transfer-leader' && store === storeNode(step.toStore)
       : step?.type === 'SplitRegion' && command === 'batch-split';
-  if (isOrdered) foldOrder(world, store, { region, refused: reason });
+  const state = isOrdered ? ownOperator(world, operator) : undefined;
+  if (state !== undefined) state.rejected = { store, reason };
 }
 
 /** Ends a pending split that PD refused at the limit of Regions. Its leader reports that as soon as PD's answer arrives. */

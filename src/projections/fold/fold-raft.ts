@@ -21,7 +21,7 @@ import {
   updateTermSpan,
 } from './fold-timeline.ts';
 import { markChangedState, markLife, markRole } from './fold-roles.ts';
-import { markLeaderMove } from './fold-moves.ts';
+import { CAMPAIGN_TRANSFER } from '../../tikv/raft/message.ts';
 import {
   destroyReplica,
   foldReplica,
@@ -189,7 +189,6 @@ export function foldRaft(world: World, at: Micros, store: NodeId, event: RaftEve
       replica.leaderId = replica.peer;
       replica.leader = store;
       replica.progress = [];
-      markLeaderMove(world, at, event.region, store);
       beginLeadership(world, replica, at, event.lastIndex);
       return;
     case 'raft/transfer-started':
@@ -306,6 +305,19 @@ function startCampaign(
   markCampaign(world, replica, at);
 }
 
+/** Notes that a campaign is part of a leader transfer. Only its vote requests say so. */
+export function foldVoteRequest(
+  world: World,
+  { from, message }: EventOfType<'network/sent'>,
+): void {
+  if (message.type !== 'raft') return;
+  const { msgType, context, term } = message.message;
+  if (msgType !== 'MsgRequestVote' || context !== CAMPAIGN_TRANSFER) return;
+  const replica = ownReplica(world, from, message.regionId);
+  if (replica?.campaign?.term === term)
+    replica.campaign = { ...replica.campaign, isTransfer: true };
+}
+
 /** The voters that a candidate asks for votes, according to the last membership change that it has applied. */
 function votersOf(world: World, replica: Replica): Peer[] {
   const known = (replica.described ?? world.regions[replica.region]?.region)?.peers ?? [];
@@ -323,8 +335,7 @@ function countVote(
   const votes = replica.campaign.votes.map((vote) =>
     vote.peer === from && vote.answer !== 'own' ? { ...vote, answer } : vote,
   );
-  const { kind, term, startedAt, majorities } = replica.campaign;
-  replica.campaign = { kind, term, startedAt, votes, majorities };
+  replica.campaign = { ...replica.campaign, votes };
 }
 
 function setTimer(

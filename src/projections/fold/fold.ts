@@ -49,13 +49,15 @@ import {
   foldPdDisk,
   foldPdDown,
   foldPdKilled,
+  foldTransferWon,
 } from './fold-pd.ts';
 import { foldMemberLost, foldPdGroup } from './fold-pd-group.ts';
 import { isPdGroup } from '../topics/cluster/pd-group.ts';
 import { foldDisk, foldNode, foldStarted } from './fold-nodes.ts';
 import { foldLockQueued, foldPending, foldPendingCall } from './fold-pending.ts';
 import { foldProgram, foldProgramCut } from './fold-program.ts';
-import { foldRaft, foldRaftstore } from './fold-raft.ts';
+import { markLeaderMove } from './fold-moves.ts';
+import { foldRaft, foldRaftstore, foldVoteRequest } from './fold-raft.ts';
 import { foldForced, foldLoss, foldOutdated } from './fold-recovery.ts';
 import { foldSafeTs } from './fold-safe-ts.ts';
 import { foldGenerated, foldInstalled, foldRecovered } from './fold-stored.ts';
@@ -141,6 +143,7 @@ function foldSent(
   event: EventOfType<'network/sent'>,
 ): void {
   foldSend(world, at, id, event);
+  foldVoteRequest(world, event);
   foldPendingCall(world, at, event);
   foldCall(world, at, event);
   countAnswer(world, event);
@@ -251,6 +254,8 @@ const FOLDS: {
 
   'raft/became-leader': (world, at, node, event) => {
     noteElection(world, at, node, event);
+    markLeaderMove(world, at, event.region, node);
+    foldTransferWon(world, node, event.region);
     foldRaft(world, at, node, event);
   },
   'raft/became-follower': foldRaft,

@@ -99,6 +99,8 @@ export interface OperatorState {
   readonly stepsAt: readonly Micros[];
   /** Set if the leader rejected the command for the current or last step. */
   readonly rejected: { readonly store: NodeId; readonly reason: string } | null;
+  /** How far the current or last leader transfer got. PD itself cannot tell it from an election that its target wins. */
+  readonly transfer?: { readonly step: number; readonly hasMadeLeader: boolean };
   /** Why the operator did not succeed. */
   readonly why: string | null;
 }
@@ -143,10 +145,10 @@ export const movesOf = ({
   removed: steps.flatMap((step) => (step.type === 'RemovePeer' ? storeNode(step.fromStore) : [])),
 });
 
-/** Checks whether the operator's current step is a leader transfer with this store as a possible target. */
-export function transfersTo({ plan, step }: OperatorState, store: NodeId): boolean {
+/** Checks whether the operator's current step is a transfer that the leader accepted, and that may go to this store. */
+export function transfersTo({ plan, step, transfer }: OperatorState, store: NodeId): boolean {
   const next = plan.steps[step];
-  if (next?.type !== 'TransferLeader') return false;
+  if (next?.type !== 'TransferLeader' || transfer?.step !== step) return false;
   return (next.toStores ?? [next.toStore]).map(storeNode).includes(store);
 }
 

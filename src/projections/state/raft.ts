@@ -113,6 +113,8 @@ export interface Campaign {
   /** The term that the candidate would lead. */
   readonly term: number;
   readonly startedAt: Micros;
+  /** Set if the old leader told this replica to take over, which its vote requests show. */
+  readonly isTransfer?: true;
   /** One entry per voter, in store order. */
   readonly votes: readonly { peer: PeerId; store: NodeId; answer: VoteAnswer }[];
   /** The sets of voters that have to agree. There are two in a joint configuration. */

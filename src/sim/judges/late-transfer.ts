@@ -4,7 +4,7 @@
 
 import { phrase } from '../../base/phrase.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { CAMPAIGN_TRANSFER } from '../../tikv/raft/campaign.ts';
+import { CAMPAIGN_TRANSFER } from '../../tikv/raft/message.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftPast } from './raft-past.ts';
 import { nodeLabel, replicaKey, type Finding } from './judge.ts';

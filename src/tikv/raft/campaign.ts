@@ -6,7 +6,7 @@ import { decide } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';
 import { campaignVoter, voteCountOnce } from './election-rules.ts';
 import { campaignPendingConf } from './membership-rules.ts';
-import { newMessage, type Draft, type Message } from './message.ts';
+import { CAMPAIGN_TRANSFER, newMessage, type Draft, type Message } from './message.ts';
 import { openTerm } from './propose.ts';
 import {
   becomeCandidate,
@@ -17,9 +17,6 @@ import {
 } from './raft.ts';
 import { bcastAppend } from './replicate.ts';
 import { send } from './send.ts';
-
-/** Marks a vote request as part of a leadership transfer, so that voters consider it even though they have a leader. */
-export const CAMPAIGN_TRANSFER = 'CampaignTransfer';
 
 type Campaign = 'pre-election' | 'election' | 'transfer';
 

@@ -140,3 +140,6 @@ export function equalHardState(a: HardState, b: HardState): boolean {
 /** Returns true for the message types that only a leader sends. */
 export const isLeaderMessage = (type: MessageType): boolean =>
   type === 'MsgAppend' || type === 'MsgHeartbeat' || type === 'MsgSnapshot';
+
+/** Marks a vote request as part of a leadership transfer, so that voters consider it even though they have a leader. */
+export const CAMPAIGN_TRANSFER = 'CampaignTransfer';

@@ -3,9 +3,9 @@
 // a lower term is dropped.
 
 import { decide, holds } from '../rules/decide.ts';
-import { CAMPAIGN_TRANSFER, hup } from './campaign.ts';
+import { hup } from './campaign.ts';
 import { higherTerm, voteStickiness } from './election-rules.ts';
-import { newMessage, type Message } from './message.ts';
+import { CAMPAIGN_TRANSFER, newMessage, type Message } from './message.ts';
 import { becomeFollower, type Raft } from './raft.ts';
 import { appendTerm } from './replication-rules.ts';
 import { send } from './send.ts';
