@@ -219,3 +219,11 @@ test('requests sent after an operation ends are not used to explain it', async (
   expect(atOnce).not.toBeNull();
   expect(await cited()).toEqual(atOnce);
 });
+
+test('a leader transfer after a split is put down to PD’s reason, not to the Region’s size', async () => {
+  const lab = await labAfter(['load append 40/s for 1s', 'wait 8s']);
+  const ended = lab.journal.ofType('pd/operator-ended')[0];
+  const summary = await summaryOf(lab, `why event ${ended?.n}`);
+  expect(summary).not.toMatch(/size|region-max-keys/);
+  expect(summary).toMatch(/S1 (has|had) \d leaders/);
+});

@@ -38,6 +38,8 @@ export interface Blame {
   readonly isComplete: boolean;
 }
 
+const isOperator = ({ kind }: Cause): boolean => kind === 'operator';
+
 /** Picks the root cause from a tree of causes. Returns null if the tree has nothing to blame. */
 export function blameAmong(
   query: Query,
@@ -50,7 +52,8 @@ export function blameAmong(
   const faults = disturbances(all);
   const suspect =
     faults[0] ??
-    first('grown') ??
+    // A split may have left the stores uneven, but PD plans for a reason of its own, which is never the split's threshold.
+    all.find(({ cause, path }) => cause.kind === 'grown' && !path.some(isOperator)) ??
     first('operator') ??
     all.find(({ cause }) => cause.record.event.type === 'node/panicked') ??
     all.find(({ cause }) => isWork(commandOfCause(cause))) ??
