@@ -23,6 +23,8 @@ export interface RegionFill {
   readonly share: number;
   /** Set if the Region is due to split, but the cluster has as many Regions as it can have. */
   readonly isHeldBack?: true;
+  /** Set if the Region is at its limit, but a split would leave all of its rows in the first part, so none is due. */
+  readonly hasNoSplitKey?: true;
 }
 
 /** Returns the measure that is nearer its limit, or null for an unknown Region. */
@@ -46,7 +48,8 @@ const fillsOf = untilChange((world) => {
     const { id } = state.region;
     const store = newestStore(world, id);
     const fill = fillOf(world, state, store, versions.get(store)?.get(id) ?? []);
-    fills.set(id, isAtLimit && fill.share >= 1 ? { ...fill, isHeldBack: true } : fill);
+    const isDue = fill.share >= 1 && !fill.hasNoSplitKey;
+    fills.set(id, isAtLimit && isDue ? { ...fill, isHeldBack: true } : fill);
   }
   return fills;
 });
@@ -98,7 +101,15 @@ function fillOf(
     return { count: size, limit: maxSize, unit: 'bytes', share: size / maxSize };
   const hasOnlyRawKeys = count === 0 ? expectsRawKeys(world) : count === data.length;
   const unit = hasOnlyRawKeys ? 'keys' : 'rows';
-  return { count, limit: maxKeys, unit, share: count / maxKeys };
+  const hasNoSplitKey =
+    count >= maxKeys && count <= world.settings['coprocessor.region-split-keys'];
+  return {
+    count,
+    limit: maxKeys,
+    unit,
+    share: count / maxKeys,
+    ...(hasNoSplitKey && { hasNoSplitKey }),
+  };
 }
 
 /** An empty Region counts in the unit of the keys that it is going to get. */

@@ -43,7 +43,15 @@ export interface ColumnHeadProps {
 }
 
 /** Alternative wordings of how full a Region is, from longest to shortest. */
-export function fillWordings({ count, limit, unit, share, isHeldBack }: RegionFill): string[] {
+export function fillWordings(fill: RegionFill): string[] {
+  const { count, limit, unit, share, isHeldBack } = fill;
+  if (fill.hasNoSplitKey) {
+    const size =
+      unit === 'keys'
+        ? t('{count, plural, one {# key} other {# keys}}', { count })
+        : t('{count, plural, one {# row} other {# rows}}', { count });
+    return [size, size];
+  }
   const percent = t('{percent}% full', { percent: Math.floor(100 * Math.min(1, share)) });
   const amount = {
     keys: t('{count, number} of {limit, number} keys', { count, limit }),
@@ -143,7 +151,7 @@ export const ColumnHead = memo(function ColumnHead(props: ColumnHeadProps): Reac
         )}
         {details && <Details {...props} details={details} />}
       </p>
-      {fill && !hidesRegion && <Meter {...props} fill={fill} />}
+      {fill && !fill.hasNoSplitKey && !hidesRegion && <Meter {...props} fill={fill} />}
       {isWide && <Ruler {...props} />}
       {space.size === 'marks' && <State {...props} />}
       {space.size === 'disc' && fill?.count === 0 && !remark && (

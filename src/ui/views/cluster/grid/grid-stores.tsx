@@ -37,7 +37,7 @@ const NOTABLE_SHARE = 0.25;
 
 /** The one Region that is nearest to its split, if it is among several and all of them have meters. */
 function fullestOf(ranges: readonly DrawnRange[], count: number): RegionId | null {
-  const shareOf = ({ fill }: DrawnRange): number => fill?.share ?? 0;
+  const shareOf = ({ fill }: DrawnRange): number => (fill && !fill.hasNoSplitKey ? fill.share : 0);
   const best = greatest(ranges, shareOf);
   if (best === undefined || shareOf(best) < NOTABLE_SHARE || ranges.length < count) return null;
   const others = ranges.filter(({ region }) => region !== best.region);
