@@ -17,6 +17,7 @@ import { leaderOfKey } from '../../topics/transactions/key-lookup.ts';
 import { lockedKeys } from '../../topics/transactions/transaction.ts';
 import { everyNth, sampled } from '../../../testing/harness/whole-matrix.ts';
 import { faultStory } from './faults.ts';
+import { narrate } from './narrate.ts';
 
 /**
  * Starts a cluster with two Regions. S1 leads the one with `ann`, `joesLeader` leads the one with `joe`, and S3 leads
@@ -137,4 +138,24 @@ test('the store that ended an outage keeps the credit after PD moves the leader 
   expect(leaderOfKey(lab.world, 'ann')).toBe(next);
   expect(credit()).toContain(`${nodeName(winner)} took over`);
   expect(problems).toEqual([]);
+});
+
+test.each([
+  ['s1', 'S1, the leader, is down.', /^It led every Region/],
+  ['s2', 'S1, a leader, is down.', /Only those Regions have to wait\.$/],
+])('other leaders are implied only if there are any: %s leads joe', async (leader, what, then) => {
+  const { lab } = await twoRegions(leader);
+  await runAll(lab, ['kill s1', 'wait 100ms']);
+  expect(narrate(lab.world, lab.conductor.now)).toMatchObject({
+    what,
+    then: expect.stringMatching(then),
+  });
+});
+
+test('no Region is said to carry on when two dead stores led them all', async () => {
+  const { lab } = await listener(2);
+  await runAll(lab, ['tune replicas 5', 'wait 8s', 'config set schedule.leader-schedule-limit 0']);
+  await runAll(lab, ['try split joe', 'wait 1s', 'transfer-leader r1003 s1']);
+  await runAll(lab, ['transfer-leader r1 s2', 'wait 1s', 'kill s1', 'kill s2', 'wait 100ms']);
+  expect(narrate(lab.world, lab.conductor.now).then).toMatch(/^They led every Region/);
 });

@@ -40,6 +40,7 @@ import {
 } from './narration.ts';
 import {
   isInElection,
+  isLeaderless,
   isSound,
   missingStores,
   outClaims,
@@ -217,8 +218,28 @@ const lostLeadersWords = (world: World, stores: readonly NodeId[]): Wording =>
   fitHeadline(
     missingVoterSentence(world, stores),
     t('Several stores are out.'),
-    t('Each Region that they led has to elect a new leader. Only those Regions have to wait.'),
+    waitingRegionsWords(world, stores),
   );
+
+const regionsLedByOthers = (world: World, stores: readonly NodeId[]): MappedRegion[] =>
+  mapRegions(world).filter(({ id }) => !stores.includes(lastLeadership(world, id)?.store ?? ''));
+
+/** Says which Regions wait because these stores are out. It sets them apart only if all other Regions have a leader. */
+function waitingRegionsWords(world: World, stores: readonly NodeId[]): string {
+  const count = stores.length;
+  const others = regionsLedByOthers(world, stores);
+  if (others.length === 0)
+    return t(
+      '{count, plural, one {It} other {They}} led every Region, so each one has to wait for a new leader.',
+      { count },
+    );
+  return paragraph([
+    t('Each Region that {count, plural, one {it} other {they}} led has to elect a new leader.', {
+      count,
+    }),
+    others.some(({ id }) => isLeaderless(world, id)) ? null : t('Only those Regions have to wait.'),
+  ]);
+}
 
 function lostLeaderWords(world: World, region: RegionId, old: NodeId): Wording {
   const isMany = hasManyRegions(world);
@@ -240,10 +261,10 @@ function lostLeaderWords(world: World, region: RegionId, old: NodeId): Wording {
         ? missingVoterSentence(world, [old])
         : t('{store}, {isMany, select, true {a} other {the}} leader, is down.', {
             store: nodeName(old),
-            isMany,
+            isMany: regionsLedByOthers(world, [old]).length > 0,
           }),
     then: isMany
-      ? t('Each Region that it led has to elect a new leader. Only those Regions have to wait.')
+      ? waitingRegionsWords(world, [old])
       : t(
           'The other computers, or stores, no longer hear from it. The first whose timer runs out will ask for votes.',
         ),
