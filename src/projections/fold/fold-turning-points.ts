@@ -16,7 +16,7 @@ import type { Writable } from '../state/copy-on-write.ts';
 import type { LogEntry, Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { stateIn } from '../topics/cluster/replica-state.ts';
-import { storesOf, termSpans } from '../topics/cluster/selectors.ts';
+import { hasManyRegions, storesOf, termSpans } from '../topics/cluster/selectors.ts';
 import { canTalk } from '../topics/cluster/reach.ts';
 import { strandedOn } from '../topics/raft/succession.ts';
 import { tiedCandidates } from '../topics/raft/vote.ts';
@@ -39,7 +39,8 @@ export function noteTie(world: World, at: Micros, store: NodeId, region: RegionI
   // Under a short election timeout, ties never end, and would otherwise push everything else out of the list.
   const earlier = mergeableItem(world, 'tie');
   const others = earlier ? tiesOf(earlier).filter((tie) => tie.region !== region) : [];
-  putActivity(world, at, { type: 'tie', region, term, stores, others }, earlier);
+  const isOnlyRegion = !hasManyRegions(world);
+  putActivity(world, at, { type: 'tie', region, term, stores, others, isOnlyRegion }, earlier);
 }
 
 /**

@@ -143,7 +143,11 @@ interface Tie {
 
 export type ActivityFacts =
   /** The latest tie. `others` has the latest of each other Region whose ties were merged into this item. */
-  | ({ readonly type: 'tie'; readonly others: readonly Tie[] } & Omit<Tie, 'at'>)
+  | ({
+      readonly type: 'tie';
+      readonly others: readonly Tie[];
+      readonly isOnlyRegion: boolean;
+    } & Omit<Tie, 'at'>)
   /** The store rejected the vote or pre-vote request because the candidate's log is behind. */
   | {
       readonly type: 'vote-refused';

@@ -37,10 +37,13 @@ export function itemText(item: ActivityItem, perspective: Perspective = AS_USER)
     }
     case 'elections':
       return electionsText(item);
-    case 'tie':
-      return count === 1
-        ? t('{stores} split the vote.', { stores: nodeNames(item.stores) })
-        : t('Candidates split the vote {count, number} times.', { count });
+    case 'tie': {
+      if (count > 1) return t('Candidates split the vote {count, number} times.', { count });
+      const stores = nodeNames(item.stores);
+      return item.isOnlyRegion
+        ? t('{stores} split the vote.', { stores })
+        : t('{stores} split the vote in Region {region}.', { stores, region: item.region });
+    }
     case 'vote-refused':
       return t('{store} refused {candidate} a {pre, select, true {pre-vote} other {vote}}.', {
         store: nodeName(item.store),
@@ -188,11 +191,16 @@ function electionsText(item: ActivityItem & { readonly type: 'elections' }): str
   const { count, regions, stores, term, isOnlyRegion, gap } = item;
   const [region = 0] = regions;
   const winner = nodeName(item.store);
-  if (gap !== undefined && count === regions.length)
-    return t('{stores} took over after {time}.', {
-      stores: nodeNames(stores.toSorted()),
-      time: duration(gap.to - gap.from),
-    });
+  if (gap !== undefined && count === regions.length) {
+    const winners = nodeNames(stores.toSorted());
+    const time = duration(gap.to - gap.from);
+    return isOnlyRegion
+      ? t('{stores} took over after {time}.', { stores: winners, time })
+      : t(
+          '{stores} took over {count, plural, one {Region {region}} other {# Regions}} after {time}.',
+          { stores: winners, count, region, time },
+        );
+  }
   if (count > 2 * regions.length)
     return t('Leaders came and went in {count, number} elections.', { count });
   if (regions.length > 1)

@@ -16,6 +16,7 @@ import { nodeName } from '../../state/format.ts';
 import { leaderOfKey } from '../../topics/transactions/key-lookup.ts';
 import { lockedKeys } from '../../topics/transactions/transaction.ts';
 import { everyNth, sampled } from '../../../testing/harness/whole-matrix.ts';
+import { storyOf } from '../story/story.ts';
 import { faultStory } from './faults.ts';
 import { narrate } from './narrate.ts';
 
@@ -158,4 +159,13 @@ test('no Region is said to carry on when two dead stores led them all', async ()
   await runAll(lab, ['try split joe', 'wait 1s', 'transfer-leader r1003 s1']);
   await runAll(lab, ['transfer-leader r1 s2', 'wait 1s', 'kill s1', 'kill s2', 'wait 100ms']);
   expect(narrate(lab.world, lab.conductor.now).then).toMatch(/^They led every Region/);
+});
+
+test('among several Regions, the rows of a takeover and of a split vote name theirs', async () => {
+  const { lab } = await twoRegions('s2');
+  const rows = (): string[] => storyOf(lab.world).map(({ text }) => text);
+  await runAll(lab, ['kill s1', 'wait 1s', 'campaign s2 r1001', 'campaign s3 r1001', 'wait 300ms']);
+  expect(rows()).toContain('S2 and S3 split the vote in Region 1001.');
+  await runAll(lab, ['wait 6s']);
+  expect(rows()).toContainEqual(expect.stringMatching(/^S\d took over Region 1001 after /));
 });

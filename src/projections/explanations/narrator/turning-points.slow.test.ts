@@ -80,7 +80,7 @@ describe.each(
       /no leader for .*caught up from the log.*split the vote.*no leader for .*split vote.*needs a snapshot/,
     );
     expect(ending).toMatch(/^S\d caught up from .* snapshot/);
-    expect(story).toMatch(/snapshot.*took over after .*split the vote.*from the log/);
+    expect(story).toMatch(/snapshot.*took over .*after .*split the vote.*from the log/);
     expect(beside).not.toContain('snapshot');
   });
 

@@ -221,12 +221,16 @@ const LINE_CHECKS: Claims = [
     (facts, [count], at) => winsUntil(facts, at).length >= parseCount(count),
   ],
   [
-    /^(.+) took over after /,
-    (facts, [who], at) =>
-      nodes(who).every((store) => winsUntil(facts, at).some((won) => won.node === store)),
+    /^(.+) took over (?:Region (\d+) |\d+ Regions )?after /,
+    (facts, [who, id], at) =>
+      nodes(who).every((store) =>
+        winsUntil(facts, at).some(
+          (won) => won.node === store && (!id || won.event.region === parseCount(id)),
+        ),
+      ),
   ],
   [
-    /^(.+) split the vote\.$/,
+    /^(.+) split the vote(?: in Region \d+)?\.$/,
     (facts, [who], at) =>
       nodes(who).every((store) => hasEvent(facts, 'raft/became-candidate', store, at)),
   ],
