@@ -74,7 +74,8 @@ test('each side of a partition says what it can do', async () => {
   const abilities = () =>
     storeGroupsOf(world, world.at).groups.flatMap(({ ability }) => ability?.wordings[1] ?? []);
   await runAll(lab, ['wait 4s', 'put ann 1', 'wait 400ms', 'isolate s3']);
-  expect(abilities()[1]).toBe('Can only wait');
+  // One read can ask for the lease although the setting is off, so the label must not deny it.
+  expect(abilities()[1]).toBe('Can’t write');
   await lab.run('config set client.lease-reads true');
   expect(abilities()).toEqual(['Can go on', 'Can read for now']);
   await runAll(lab, ['wait 4s', 'kill s1', 'wait 4s']);
