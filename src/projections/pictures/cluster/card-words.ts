@@ -26,6 +26,7 @@ import { clipBytes, entryLabel } from './entry-label.ts';
 import { leavingStore } from './remarks.ts';
 import { isListComplete, replicaKey } from './replica-keys.ts';
 import { FRESH_FOR } from './store-keys.ts';
+import { overrules } from './write-outcome.ts';
 
 /** An uninitialized replica does not know its role, so this asks the Region's peers. */
 export const isNewLearner = (world: World, { region, peer, initialized }: Replica): boolean =>
@@ -41,9 +42,19 @@ export function roleWord(world: World, replica: Replica, detail: CardDetail): st
 /** Under a load, a healthy follower lacks fewer entries than this. */
 const ON_THE_WAY_UNDER_LOAD = 10;
 
+/** Returns the index of a replica's last entry before those that will be overwritten. */
+function lastSoundIndex(world: World, replica: Replica, group: readonly Replica[]): number {
+  const last = lastIndexOf(world, replica);
+  const doomed = replica.log.entries.find(
+    (entry) => entry.index > replica.commit && group.some((other) => overrules(other, entry)),
+  );
+  return doomed === undefined ? last : Math.min(last, doomed.index - 1);
+}
+
 /** Counts the committed entries that a replica lacks. A few do not count while the leader can still deliver them. */
 export function entriesBehind(world: World, replica: Replica, group: readonly Replica[]): number {
-  const count = Math.max(...group.map(({ commit }) => commit)) - lastIndexOf(world, replica);
+  const count =
+    Math.max(...group.map(({ commit }) => commit)) - lastSoundIndex(world, replica, group);
   if (count <= 0) return 0;
   const leader = leaderOf(world, replica.region);
   const isFollowing =

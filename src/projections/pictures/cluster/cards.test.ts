@@ -63,6 +63,8 @@ test('a partition shows its sides, the running timers, and then an entry that wi
   });
   await runAll(lab, ['wait 4s']);
   expect(doomed()).toEqual(['s3 ann = 2']);
+  // S3's log is as long as the new leader's, but it lacks the entry that began the new term.
+  expect(openAllRows(world).cards.map(({ behind }) => behind)).toEqual([0, 0, 1]);
   const cardWithoutSpoilers = openAllRows(world, { detail: 'logs', hidesDoom: true }).cards[2]!;
   expect(cardWithoutSpoilers.notes).toContain('was the leader');
   expect(JSON.stringify(cardWithoutSpoilers)).not.toMatch(/"doomed"|"isDoomed":true|lost/);

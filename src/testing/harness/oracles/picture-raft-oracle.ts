@@ -105,7 +105,10 @@ export function compareGroup(
     found.where = `${card.store} r${card.region}`;
     const cells = card.log.map(({ index }) => index);
     found.same('the indexes', cells, indexes);
-    const lag = Math.max(0, commit - log.last);
+    const isLost = (entry: Entry): boolean =>
+      entry.index > log.commit && logs.some((it) => rulesOut(it, entry));
+    const lost = [...log.entries.values()].filter(isLost).map(({ index }) => index);
+    const lag = Math.max(0, commit + 1 - Math.min(log.last + 1, ...lost));
     if (card.behind > 0) found.count('cards that are behind');
     if (card.behind > 0 || lag >= LONG_LAG || !seen.hasPower)
       found.same('the entries behind', card.behind, lag);
@@ -118,8 +121,7 @@ export function compareGroup(
       if (isDoomed) found.count('doomed cells');
       const differs = logs.some((it) => (it.entries.get(index)?.term ?? entry.term) !== entry.term);
       found.same(`entry ${index} being disputed`, isDisputed, differs);
-      const isLost = index > log.commit && logs.some((it) => rulesOut(it, entry));
-      found.same(`entry ${index} being doomed`, isDoomed, isLost);
+      found.same(`entry ${index} being doomed`, isDoomed, isLost(entry));
     }
   }
 }
