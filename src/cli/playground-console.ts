@@ -50,7 +50,7 @@ export class PlaygroundConsole {
     const { lab } = this.#playground;
     const story = storyLineOf(line);
     if (story?.word === 'say' || story?.word === 'title') say(story.rest);
-    if (story !== null) return storyLineFailure(story, (text) => lab.evaluate(text));
+    if (story !== null) return storyLineFailure(story, lab);
     const read = readLine(line, lab.names());
     if (!read.ok) return read.reason;
     const { action } = read;

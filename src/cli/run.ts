@@ -31,13 +31,11 @@ import { numberedCommands } from '../lab/what-if/change.ts';
 import { readWithout, runWithout } from './without.ts';
 import { ruleNaming } from '../lab/verbs/raft-queries.ts';
 import { demoFromRun } from '../scenes/from-run/demo-from-run.ts';
-import { Typos } from '../scenes/scene-typos.ts';
 import { Exports } from './exports.ts';
 import { RunReaders } from './run-readers.ts';
 import { runSummaryOf } from './run-summary.ts';
 import { historiesInMemory } from '../lab/in-memory/memory-histories.ts';
 import { TerminalProgress } from './progress.ts';
-import { inLine } from '../lab/script-runs/in-line.ts';
 import { readScript, setSetting, type Script } from '../lab/script-runs/script.ts';
 import { blockedWords } from '../lab/script-runs/unanswered.ts';
 import { ScriptRun } from '../lab/script-runs/script-run.ts';
@@ -205,8 +203,6 @@ async function runScript(script: Script, plan: Plan, readers: RunReaders): Promi
   const { edition } = lab;
   lab.attach(await Conductor.start({ edition, seed, cluster, hosts: memoryHosts(), onRecords }));
   warn(script.warnings);
-  for (const { number, story } of script.lines)
-    if (story?.word === 'expect') warn(typosIn(story.rest).map((typo) => inLine(number, typo)));
   const run = new ScriptRun(lab, script);
   for await (const each of run.lines(({ number }) => (line = number))) {
     const { number, text, at, answer, warnings } = each;
@@ -298,18 +294,11 @@ function linkOf(name: string): LinkedMoment | null {
   return read.moment;
 }
 
-/** Finds misspelled fields. They evaluate to null, which can make an expectation pass in every run. */
-function typosIn(expectation: string): string[] {
-  const typos = new Typos();
-  typos.condition(expectation, [], new Map());
-  return typos.found.map(({ message }) => message);
-}
-
 /** Evaluates an `--expect` expression. `details` lists the values of its parts, to explain a false result. */
 export function evaluateExpectation(lab: ClusterLab, text: string) {
   const found = lab.evaluate(text);
   if (!found.ok) throw usageError(`--expect ${text}: ${found.reason}`);
-  warn(typosIn(text).map((typo) => `--expect: ${typo}`));
+  warn(lab.typosIn(text).map((typo) => `--expect: ${typo}`));
   const details = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
   return { holds: isTrue(found.value), details };
 }

@@ -7,4 +7,5 @@ export {
 } from '../../projections/topics/journal/journal-sentences.ts';
 export { evaluateText } from '../conditions/evaluation.ts';
 export { Goal, readGoal, WITHIN } from '../conditions/goal.ts';
+export { unknownFields } from '../conditions/unknown-fields.ts';
 export { vocabularyOf } from '../conditions/vocabulary.ts';

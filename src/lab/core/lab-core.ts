@@ -424,6 +424,13 @@ export class LabCore {
     return this.#parts().evaluateText(expression, this.#vocabulary);
   }
 
+  /** Names the fields and events in an expression that do not exist. They are null, so `evaluate` does not object. */
+  typosIn(expression: string): readonly string[] {
+    const parsed = parseExpression(expression, this.#vocabulary);
+    if (!parsed.ok) return [];
+    return this.#parts().unknownFields(parsed.expression, expression, new Map()).problems;
+  }
+
   /** Binds a value to a name, such as `$term`, for use in later expressions. */
   bind(name: string, value: Value): void {
     assert(/^\$[A-Za-z]\w*$/.test(name), 'a bound name begins with $');

@@ -109,3 +109,10 @@ test('the recording marks the commands between hide and show, and its journal is
   const shown = await run('put a 1; split m; put b 2');
   expect(lab.conductor.hash()).toBe(shown.lab.conductor.hash());
 });
+
+test.each(['!op(1).success', 'op(1).success'])(
+  '`expect %s` fails, because there is no such field',
+  async (condition) => {
+    await expect(run(`put a 1; expect ${condition}`)).rejects.toThrow('has no field `success`');
+  },
+);

@@ -70,7 +70,7 @@ export class ScriptRun {
   #tell(story: StoryLine): RunAnswer {
     const { word, rest } = story;
     const at = this.#lab.now();
-    const reason = storyLineFailure(story, (text) => this.#lab.evaluate(text));
+    const reason = storyLineFailure(story, this.#lab);
     if (reason !== null) return lineRefused({ kind: 'bad-line', reason }, at);
     return ['say', 'title', 'expect'].includes(word)
       ? { ok: true, kind: 'text', text: `${word} ${rest}`, at }

@@ -1,8 +1,8 @@
 // Checks a script's story lines before it runs, and runs them where there is no picture, as in `loom run`.
 
 import { isTrue } from '../../base/expression-interpreter.ts';
-import { t } from '../../language/translate.ts';
-import type { Evaluation } from '../conditions/evaluation.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import type { LabCore } from '../core/lab-core.ts';
 import type { StoryLine, StoryWord } from '../syntax/story-line.ts';
 import { lineFailure, withValues } from './in-line.ts';
 
@@ -34,10 +34,13 @@ export function storyLineProblem({ word, rest }: StoryLine, isHidden: boolean): 
 /** Returns why the line fails now, or null. Only `expect` can fail. */
 export function storyLineFailure(
   { word, rest }: StoryLine,
-  evaluate: (expression: string) => Evaluation,
+  lab: Pick<LabCore, 'evaluate' | 'typosIn'>,
 ): string | null {
   if (word !== 'expect') return null;
-  const found = evaluate(rest);
+  // A misspelled field is null, which could make the line pass in every run.
+  const typos = lab.typosIn(rest);
+  if (typos.length > 0) return lineFailure(`${word} ${rest}`, paragraph(typos));
+  const found = lab.evaluate(rest);
   if (found.ok && isTrue(found.value)) return null;
   const reason = found.ok ? t('This is false.') : found.reason;
   return withValues(lineFailure(`${word} ${rest}`, reason), found.ok ? found.parts : []);
