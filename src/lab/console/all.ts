@@ -6,6 +6,7 @@ import { paragraph, t } from '../../language/translate.ts';
 import { leaderOf } from '../../projections/topics/cluster/selectors.ts';
 import { series } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
+import { TUNE_CONTROLS } from '../../tikv/tuning.ts';
 import { DATA_VERBS, TXN_VERBS } from '../verbs/clients.ts';
 import { LOAD_VERBS } from '../verbs/loads.ts';
 import { MESSAGE_VERBS, NETWORK_VERBS } from '../verbs/network.ts';
@@ -100,12 +101,13 @@ export function advised(verb: NamedVerb): NamedVerb | null {
 /** The maximum length of an unknown word in an error message. */
 const SHOWN_MAX = 24;
 
-/** Maps other tools' command names to Loom's. */
+/** Maps other tools' command names, and the values that `tune` changes, to the first words of Loom's command. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ...['write', 'save', 'insert', 'update'].map((word) => [word, 'put'] as const),
   ...['read', 'select'].map((word) => [word, 'get'] as const),
   ...['crash', 'shutdown', 'poweroff'].map((word) => [word, 'kill'] as const),
   ['disconnect', 'cut'],
+  ...TUNE_CONTROLS.map((control) => [control, `tune ${control}`] as const),
 ]);
 
 /** Builds an error such as "`kil` is not a command. Did you mean `kill`?" */
@@ -133,8 +135,9 @@ export function unknownWord(word: string): string {
       'Loom has no `cluster` command. Its counterparts of TiUP’s scale-out, scale-in, stop and start are `join`, `store delete`, `kill` and `restart`.',
     );
   const near = SYNONYMS.get(lower) ?? closestWord(word, [...VERBS.flatMap(wordsOf), 'manual-time']);
+  const [verb = '', ...words] = near?.split(' ') ?? [];
   const hint =
-    near === null || whyVerbForbidden(verbOf(near)?.word ?? near) !== null
+    near === null || whyVerbForbidden(verbOf(verb)?.word ?? verb, words) !== null
       ? t('Type `help` to see all commands.')
       : t('Did you mean `{word}`?', { word: near });
   const shown = clipped(escapeControls(word), SHOWN_MAX);

@@ -10,3 +10,7 @@ test.each(['say', 'expect', 'title', 'view', 'point', 'hide', 'Show'])(
     expect(unknownWord(word)).toMatch(/a line of a script.*manual\.$/);
   },
 );
+
+test.each(['replicas', 'Delay', 'timeout', 'region-size'])('`%s` leads to `tune`', (word) => {
+  expect(unknownWord(word)).toContain(`Did you mean \`tune ${word.toLowerCase()}\`?`);
+});
