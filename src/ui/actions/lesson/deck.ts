@@ -9,7 +9,7 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { isAtEnd, type DeckDirection } from './deck-turns.ts';
 import { nextStep, playScene } from './scene-player.ts';
-import { hasFailed, step } from './presentation-steps.ts';
+import { finishStep, hasFailed, step } from './presentation-steps.ts';
 import { toggleBlack, usePresentation } from './presentation.ts';
 
 /** A screen that handles stepping forward and back itself, because it shows no live cluster. */
@@ -129,6 +129,7 @@ function handlePress(shownContent: Live | SteppedScreen, direction: DeckDirectio
   if (usePresentation.getState().black) toggleBlack();
   else if ('take' in shownContent) return shownContent.take(direction);
   else if (scene === null) return handleInRun(shownContent, direction);
+  else if (direction === 'next' && finishStep(shownContent)) return true;
   else if (isAtEnd(state, direction, start)) return false;
   else step(shownContent, direction);
   return true;

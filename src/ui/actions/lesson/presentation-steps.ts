@@ -27,6 +27,17 @@ export function step(live: Live, direction: DeckDirection): void {
   if (!hasJustEnded) forward(live);
 }
 
+/**
+ * Goes to the end of a step that an embed's playhead has left unfinished, because its text appears only there. Returns
+ * whether there was such a step.
+ */
+export function finishStep({ source: { lookBack } }: Live): boolean {
+  const { scene, phase, touched } = useScene.getState();
+  if (scene === null || phase !== 'standing' || touched || lookBack.targetAt === null) return false;
+  lookBack.backToNow();
+  return true;
+}
+
 /** Advances through a step's explanation, question and answer. Without a lesson, runs to the next notable event. */
 export function forward(live: Live): void {
   const scene = useScene.getState();

@@ -5,7 +5,7 @@ import { sceneFragment } from '../../../scenes/scene-link.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';
 
-test('a playing step shows the headline, and mentions no lesson', async () => {
+function openFailover() {
   const scene = sceneOf({
     format: 'loom/2',
     id: 'failover',
@@ -15,14 +15,32 @@ test('a playing step shows the headline, and mentions no lesson', async () => {
     script: [
       { id: 'start', do: ['put ann 1'], say: 'Ann has 1.' },
       { id: 'killed', do: ['kill leader', 'wait 5s'], say: 'Another store leads.' },
+      { id: 'written', do: ['put ann 2', 'wait 1s'], say: 'Ann has 2.' },
     ],
   });
-  const page = await openPage(`?embed${sceneFragment(scene)}`, {
+  return openPage(`?embed${sceneFragment(scene)}`, {
     localStorage: {},
     prepare: (window) => void (window.document.documentElement.dataset['embed'] = ''),
   });
+}
+
+test('a playing step shows the headline, and mentions no lesson', async () => {
+  const page = await openFailover();
   await page.click('Play');
   await page.wait(1000);
   expect(page.texts('.embed-try')).toEqual([expect.stringMatching(/leader/)]);
   expect(page.text()).not.toMatch(/lesson/);
+});
+
+test('Page Down in the middle of a step stops at that step’s sentence', async () => {
+  const page = await openFailover();
+  for (const [position, sentence] of [
+    ['1.05', 'Another store leads.'],
+    ['2.5', 'Ann has 2.'],
+  ] as const) {
+    await page.fill('Playhead', position);
+    expect(page.text()).not.toContain(sentence);
+    await page.press('{PageDown}');
+    expect([page.texts('.embed-reason'), page.texts('.embed-try')]).toEqual([[sentence], []]);
+  }
 });

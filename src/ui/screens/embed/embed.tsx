@@ -6,7 +6,7 @@ import { joinDeck } from '../../actions/lesson/deck.ts';
 import { useLessonSpeed } from '../../actions/lesson/lesson-speed.ts';
 import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
 import { playScene } from '../../actions/lesson/scene-player.ts';
-import { back, forward } from '../../actions/lesson/presentation-steps.ts';
+import { back, finishStep, forward } from '../../actions/lesson/presentation-steps.ts';
 import { Button } from '../../components/button.tsx';
 import { Loading, tryAgain } from '../../components/loading.tsx';
 import { Ticked } from '../../components/ticked.tsx';
@@ -144,7 +144,14 @@ function Figure(): ReactNode {
   const { playing } = useSessionState();
   useLessonSpeed(playing && !free);
   useEffect(() => (free ? paceByNarrator(live, { followsAll: true }) : undefined), [free, live]);
-  useEffect(() => listenToPageKeys((way) => (way === 'next' ? forward(live) : back(live))), [live]);
+  useEffect(
+    () =>
+      listenToPageKeys((way) => {
+        if (way === 'prev') back(live);
+        else if (!finishStep(live)) forward(live);
+      }),
+    [live],
+  );
   useLayoutEffect(() => joinDeck(live), [live]);
   return (
     <>
