@@ -89,3 +89,27 @@ test('the suggested actions lead to key moments, and the links close a figure an
   await links.getByRole('button', { name: 'Why?' }).click();
   await expect(page.getByRole('region', { name: 'Why' })).toContainText('lock');
 });
+
+test('a row that is chosen by keyboard stays in view when the headline grows', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 800 });
+  await openStopped(page, '?seed=1&host=one&storage=memory');
+  await page.evaluate(async () => {
+    const writes = [1, 2, 3, 4, 5, 6].flatMap((value) => [`put ann ${value}`, 'wait 1s']);
+    for (const line of ['wait 3s', 'isolate leader', 'wait 4s', 'heal', 'wait 3s', ...writes])
+      await window.lab.run(line);
+  });
+  await settled(page);
+  const row = story(page).getByRole('button', { name: /You (?:cut|isolated)/ });
+  await story(page).getByRole('button').first().focus();
+  await page.keyboard.press('ArrowDown');
+  await row.evaluate((element) => {
+    element.focus();
+    element.scrollIntoView({ block: 'end' });
+  });
+  // Scroll anchoring would keep the row in place, but it does nothing in a list that has not been scrolled.
+  await page.addStyleTag({ content: '.job-body { overflow-anchor: none }' });
+  await page.keyboard.press('Enter');
+  await settled(page);
+  await expect(row).toBeInViewport({ ratio: 1 });
+  await expect(row).not.toHaveAttribute('data-covered');
+});

@@ -11,9 +11,10 @@ import { Button } from '../../components/button.tsx';
 import { lazily } from '../../components/lazy-component.ts';
 import { Loading } from '../../components/loading.tsx';
 import { Phrased } from '../../components/phrased.tsx';
+import { useSize } from '../../components/use-size.ts';
 import { WholeLines } from '../../components/whole-lines.tsx';
 import { unbroken } from '../../drawing/words.ts';
-import { useLiveModel, useModel } from '../../state/cluster/live.ts';
+import { useIsPast, useLiveModel, useModel } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { closeSide, showSide } from '../../state/selection/panels.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
@@ -30,7 +31,7 @@ export function StoryPanel(): ReactNode {
   const { what, then, claims } = useNarration();
   const region = useModel((world) => onlyRegionOf(world, claims), [claims]);
   const [keepsHeight, setKeepsHeight] = useState(false);
-  const head = useRef<HTMLDivElement>(null);
+  const [head, headSize] = useSize<HTMLDivElement>();
   const note = useScene(({ watched }) => watched?.note ?? null);
   const view = useView();
   const isFigure = familyOf(view) === 'figure';
@@ -48,6 +49,13 @@ export function StoryPanel(): ReactNode {
   useLayoutEffect(() => {
     if (hasStory && newestAction !== undefined && body.current !== null) body.current.scrollTop = 0;
   }, [hasStory, newestAction]);
+  const isPast = useIsPast();
+  // Choosing a row changes the headline and adds rows above it, which could push the keyboard's focus out of sight.
+  useLayoutEffect(() => {
+    if (!isPast || headSize === null) return;
+    const row = body.current?.querySelector('li[aria-current]:has(:focus-visible)');
+    row?.scrollIntoView({ block: 'nearest' });
+  }, [isPast, headSize]);
   return (
     <section className="job story-panel" aria-label={t('Now')}>
       <WholeLines className="job-body" ref={body}>
