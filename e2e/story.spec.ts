@@ -113,3 +113,17 @@ test('a row that is chosen by keyboard stays in view when the headline grows', a
   await expect(row).toBeInViewport({ ratio: 1 });
   await expect(row).not.toHaveAttribute('data-covered');
 });
+
+test('Space runs time after a store is selected and killed from a row', async ({ page }) => {
+  await openStopped(page, '?seed=1&host=one&storage=memory');
+  await page.evaluate(() => window.lab.run('wait 3s'));
+  await settled(page);
+  await page.keyboard.press('Tab');
+  await story(page).getByRole('button').first().focus();
+  await page.keyboard.press('1');
+  await expect(sidePanel(page).getByRole('heading').first()).toBeFocused();
+  await page.keyboard.press('k');
+  await settled(page);
+  await page.keyboard.press('Space');
+  await expect.poll(() => page.evaluate(() => window.lab.status().playing)).toBe(true);
+});

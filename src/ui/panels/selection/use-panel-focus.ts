@@ -56,8 +56,9 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
     const onFocus = ({ target }: FocusEvent): void => {
       if (!(target instanceof Element) || target.closest(POPUPS)) return;
       isNewSelection = false;
-      // Return focus to the entity only for keyboard users. After a click, it would swallow the Space shortcut.
-      hasFocus = Boolean(panel.current?.querySelector(':focus-visible'));
+      // Return focus to the entity only if the user reached a control by keyboard, or it would swallow the Space shortcut.
+      // The heading gets the focus unasked, when the panel replaces the focused element.
+      hasFocus = Boolean(panel.current?.querySelector(':focus-visible:not(h2)'));
     };
     const stop = new AbortController();
     watchKeys(onKey, stop.signal);
