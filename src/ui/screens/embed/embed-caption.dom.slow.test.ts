@@ -44,3 +44,10 @@ test('Page Down in the middle of a step stops at that step’s sentence', async 
     expect([page.texts('.embed-reason'), page.texts('.embed-try')]).toEqual([[sentence], []]);
   }
 });
+
+test('PD stays in the picture in the middle of a step', async () => {
+  const page = await openFailover();
+  expect(page.has(/^Placement driver/)).toBe(true);
+  await page.fill('Playhead', '1.05');
+  expect(page.has(/^Placement driver/)).toBe(true);
+});

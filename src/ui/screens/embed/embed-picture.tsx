@@ -139,7 +139,9 @@ function Cluster({ name, width, height }: ViewProps): ReactNode {
     if (!isHandled) void killOrRestart(live, node);
     return true;
   };
-  const cast = useModel(visibleNodesOf);
+  const involved = useModel(visibleNodesOf);
+  // A node that the lesson draws stays, so that it does not come and go as the playhead moves.
+  const cast = involved === 'all' ? involved : (lesson.cast ?? involved);
   // Outside a lesson's steps, the text is generated from events. It may mention any node involved, so draw them all.
   const isNarrated = state.scene === null || isOffScript(state) || isPast;
   const footer = isBank || verdict ? FOOTER_HEIGHT : 0;
