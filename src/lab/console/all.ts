@@ -107,6 +107,7 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ...['read', 'select'].map((word) => [word, 'get'] as const),
   ...['crash', 'shutdown', 'poweroff'].map((word) => [word, 'kill'] as const),
   ['disconnect', 'cut'],
+  // Untranslated: these are the first words of a console line.
   ...TUNE_CONTROLS.map((control) => [control, `tune ${control}`] as const),
 ]);
 
