@@ -167,7 +167,7 @@ test('the idle workbench has seven actions, three switches, at most 38 other con
   // Exclude key tiles and log entries. They are clickable, but they represent data rather than controls.
   const controls = page
     .locator(
-      'button:not(.key-tile, .log-entry, [role=switch], .story-moment, .bench-actions *), a[href], input, select, summary, [tabindex="0"]',
+      'button:not(.key-tile, .log-entry, [role=switch], .story-moment, .bench-actions *), a[href], input, select, summary, [tabindex="0"]:not(.story-moment)',
     )
     .filter({
       visible: true,

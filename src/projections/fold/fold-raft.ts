@@ -307,15 +307,16 @@ function startCampaign(
 
 /** Notes that a campaign is part of a leader transfer. Only its vote requests say so. */
 export function foldVoteRequest(
-  world: World,
+  world: Writable<World>,
   { from, message }: EventOfType<'network/sent'>,
 ): void {
   if (message.type !== 'raft') return;
   const { msgType, context, term } = message.message;
   if (msgType !== 'MsgRequestVote' || context !== CAMPAIGN_TRANSFER) return;
   const replica = ownReplica(world, from, message.regionId);
-  if (replica?.campaign?.term === term)
-    replica.campaign = { ...replica.campaign, isTransfer: true };
+  if (replica?.campaign?.term !== term) return;
+  replica.campaign = { ...replica.campaign, isTransfer: true };
+  world.changes += 1;
 }
 
 /** The voters that a candidate asks for votes, according to the last membership change that it has applied. */

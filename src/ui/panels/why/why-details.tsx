@@ -86,7 +86,7 @@ export function WhyDetails({ answer }: { readonly answer: WhyAnswer }) {
             >
               <button
                 type="button"
-                aria-current={pastView?.records === step.n + 1}
+                aria-current={pastView !== null && source.lookBack.isAtRecord(step.n)}
                 onClick={() => jumpTo(step)}
               >
                 <time>{clock(step.at)}</time>

@@ -74,7 +74,7 @@ test('a file with the id of a typed lesson keeps both, and only the newer one is
   const list = await openPage('?teachers&storage=memory', { localStorage });
   expect(titles(list)).toEqual(['Theirs', 'Mine']);
   expect((await savedBy(list, 'Save Theirs as a file')).text).toBe(file);
-  expect((await savedBy(list, 'Save Mine as a file')).text).toContain('# Typed');
+  expect((await savedBy(list, 'Save Mine (older version) as a file')).text).toContain('# Typed');
   await list.click('Save for my class');
   expect((await packedBy(list, 'Save the file')).name).toBe('loom-mine.html');
 });
