@@ -6,7 +6,7 @@ import { axeFindings } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
 import { shootThemes } from './support/shots.ts';
 import { expect, test, type Page } from './support/test.ts';
-import { openCourse, openAudiencePage, openItem } from './support/road.ts';
+import { openAudiencePage, openItem } from './support/road.ts';
 
 const CHEAP = '?seed=7&host=one&storage=memory';
 
@@ -75,7 +75,7 @@ test('a wrong rule is refuted by a counterexample, and is kept across a reload @
   await reload(page);
   await expect(editor(page)).toHaveText('index >= myIndex && (');
   await expect(page.locator('.rule-hints')).toContainText('Can a longer log be older?');
-  await openCourse(page);
+  await button(page, 'Course').click();
   await expect(button(page, /Who gets a vote/)).toContainText('1 try');
   expect(page.url()).not.toContain('rule=');
 });
