@@ -11,6 +11,8 @@ const SAMPLE_MS = 8000;
 /** Measure the first screen for longer. Virtual time runs so slowly there that one log entry would skew a short sample. */
 const FIRST_SCREEN_MS = 30_000;
 const SETTLING_MS = 4000;
+/** The page pauses for some seconds before it fetches its remaining parts, so a short silence does not mean that it is done. */
+const DOWNLOADED_MS = 20_000;
 
 type WithFrameCount = typeof globalThis & { lab: BrowserLab; frameCount: number };
 
@@ -31,7 +33,7 @@ async function visit(browser: Browser, build: string, site: SlowSite): Promise<M
   await run();
   // Wait for the rest of the page to download in the background, which also takes CPU time.
   do await page.waitForTimeout(SETTLING_MS);
-  while (site.bytesBetween(Date.now() - SETTLING_MS, Date.now()) > 0);
+  while (site.bytesBetween(Date.now() - DOWNLOADED_MS, Date.now()) > 0);
   const first = await measureUsage(browser, page, FIRST_SCREEN_MS);
   await page.getByRole('button', { name: 'Workbench' }).first().click();
   await page.locator('.bench').waitFor();
