@@ -51,6 +51,11 @@ function usePastOr(newest: PageNotice | undefined): BarContent {
   const isWin = useFromSource(
     ({ lookBack }) => winRecord !== null && lookBack.isAtRecord(winRecord),
   );
+  // A click on an older row of the story lands here too, which would otherwise pass for that row's moment.
+  const isOldest = useFromSource(
+    ({ looking, lookBack }) =>
+      looking !== null && looking.at > 0 && looking.at <= lookBack.begins(),
+  );
   const isPast = isReplaying !== undefined;
   const step = useWhyMarks(({ marks }) => marks?.current ?? null);
   // Remember the notices that were open when the past view or its step last changed, to recognize newer ones.
@@ -92,7 +97,9 @@ function usePastOr(newest: PageNotice | undefined): BarContent {
     </span>
   );
   const text = {
-    none: t('You are looking at the past.'),
+    none: isOldest
+      ? t('This is the oldest moment that Loom can still show.')
+      : t('You are looking at the past.'),
     whole: t('This is a replay.'),
     shortened: t('This run is long, so only its last part is replayed.'),
   }[story ?? 'none'];

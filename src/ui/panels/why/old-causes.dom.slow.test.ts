@@ -16,4 +16,8 @@ test('a snapshot is still traced to a kill that is too old to show', async () =>
   await page.click(/You killed S3/, { within: page.css('.why-steps') });
   expect(page.texts('.why-step[aria-current]')).toEqual([]);
   expect(page.text(page.css('.bench'))).toContain('That step was too long ago to show');
+
+  await page.press('{Escape}');
+  await page.click(/^[\d.]+ You killed S3/, { within: page.css('.story') });
+  expect(page.text(page.css('.bench'))).toContain('the oldest moment that Loom can still show');
 }, 120_000);
