@@ -87,9 +87,9 @@ test('the language can be set by the menu or the URL, and does not affect the cl
   await expect(page).toHaveTitle(`${chinese('Workbench')} · Loom`);
   await button(page, chinese('Help')).click();
   await expect(page.locator('article > [lang="en"]')).toBeVisible();
-  await expect(page.locator('.help-colophon [data-place^="architecture.md#messages"]')).toHaveCount(
-    1,
-  );
+  await expect(
+    page.locator('.help-colophon [data-place^="architecture.md#correcting"]'),
+  ).toHaveCount(1);
   await page.keyboard.press('Escape');
   await button(page, 'English').click();
   await expect(page).toHaveTitle('Workbench · Loom');
