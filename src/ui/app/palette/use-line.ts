@@ -159,11 +159,12 @@ function lineOf(context: PaletteContext, input: PaletteLine['input'], set: SetSt
       case 'lesson':
         closePalette();
         return openLesson(live, effect.lesson);
-      case 'schedule':
+      case 'schedule': {
         closePalette();
-        (await import('../../screens/schedule/own-schedules.ts')).keepEnteredSchedule(effect.text);
-        await leaveForSchedule(effect);
+        const { keepEnteredSchedule } = await import('../../screens/schedule/own-schedules.ts');
+        await leaveForSchedule(keepEnteredSchedule(effect.text));
         return;
+      }
       case 'manual':
         useReader.setState({ query: input.current?.value ?? '' });
         if (!keepOpen) closePalette();

@@ -59,9 +59,12 @@ export function keepSchedule(written: WrittenPlan, previousText: string | null =
     });
 }
 
-/** Stores a schedule that the user entered on another screen. */
-export function keepEnteredSchedule(text: string): void {
-  if (readAnySchedule(text).ok) keepSchedule({ text, mode: 'optimistic', edition: pageEdition() });
+/** Stores and returns a schedule that the user entered on another screen. One that is already stored keeps its mode. */
+export function keepEnteredSchedule(text: string): WrittenPlan {
+  const mode = ownWithText(text)?.value.mode ?? 'optimistic';
+  const written = { text, mode, edition: pageEdition() };
+  if (readAnySchedule(text).ok) keepSchedule(written);
+  return written;
 }
 
 export function removeSchedule(own: OwnSchedule): void {

@@ -28,6 +28,17 @@ test('the last typed schedule stays in the menu, with its mode', async () => {
   expect(page.texts('.schedule-modes [aria-pressed="true"]')).toEqual(['Pessimistic']);
 }, 120_000);
 
+test('a stored schedule that is entered in the palette again opens in its mode', async () => {
+  const stored = scheduleFragment({ text: OWN, mode: 'pessimistic', edition: 7 });
+  const page = await openPage('?course&storage=memory', {
+    localStorage: { 'loom.last-schedule': stored },
+  });
+  await page.press('{Control>}k{/Control}');
+  await page.fill(page.css('[role=combobox]'), OWN);
+  await page.press('{Enter}');
+  expect(page.texts('.schedule-modes [aria-pressed="true"]')).toEqual(['Pessimistic']);
+}, 120_000);
+
 test('a schedule from a link is not kept as the user’s own', async () => {
   const page = await openPage('?storage=memory&schedule=r1(y)+w2(y)');
   await page.click('Pessimistic');
