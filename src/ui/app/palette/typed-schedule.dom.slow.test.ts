@@ -48,6 +48,16 @@ test('the course, the teachers’ page and a file lead to schedules', async () =
   expect(linked(bench)).toMatchObject({ text: 'r1(x) w2(x)' });
 });
 
+test('a chapter’s puzzles lead to schedules, and its experiments to a new one', async () => {
+  const page = await openPage('?course=isolation&storage=memory');
+  await clickIn(page, '.deeper-list', /^Textbook schedules/);
+  expect(page.window.location.search).toContain('schedule=lost-update');
+
+  const leaders = await openPage('?course=leaders&storage=memory');
+  await clickIn(leaders, '.deeper-list', 'Make your own experiment');
+  expect(leaders.window.location.search).toContain('experiment=');
+});
+
 test('the palette finds a classic case, and the table’s action', async () => {
   const page = await openView('transactions', 'try step read ann');
   await page.fromPalette('Try every order');

@@ -108,10 +108,10 @@ const OfKind = ({ kind }: { readonly kind: DeeperKind }): ReactNode => (
         <ul>{rowsOf(chapter, kind)}</ul>
       </div>
     ))}
-    {(kind === 'experiment' || kind === 'puzzle') && (
+    {kind in ON_YOUR_OWN && (
       <div className="road-rows" role="group" aria-label={t('On your own')}>
         <h2>{t('On your own')}</h2>
-        <ul>{kind === 'experiment' ? <NewExperimentRow /> : <SchedulesRow />}</ul>
+        <ul>{ON_YOUR_OWN[kind]}</ul>
       </div>
     )}
   </section>
@@ -125,6 +125,7 @@ const OfChapter = ({ chapter }: { readonly chapter: Chapter }): ReactNode => (
     {DEEPER_KINDS.filter((kind) => hasItems(chapter, kind)).map((kind) => (
       <RowGroup key={kind} Heading="h3" {...HEADINGS[kind]()}>
         {rowsOf(chapter, kind)}
+        {ON_YOUR_OWN[kind]}
       </RowGroup>
     ))}
   </section>
@@ -137,3 +138,9 @@ const NewExperimentRow = (): ReactNode => (
     onClick={() => navigate({ screen: 'experiment', source: newExperiment.id })}
   />
 );
+
+/** The row that ends a kind's list, for those who want to go on without a prepared activity. */
+const ON_YOUR_OWN: Readonly<Partial<Record<DeeperKind, ReactNode>>> = {
+  experiment: <NewExperimentRow />,
+  puzzle: <SchedulesRow />,
+};
