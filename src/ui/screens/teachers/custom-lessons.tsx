@@ -21,6 +21,7 @@ import { copy } from '../../platform/copy.ts';
 import {
   hasMistake,
   lessonTitle,
+  listedLessonTitle,
   removeScene,
   useCustomScenes,
 } from '../../state/library/custom-scenes.ts';
@@ -122,8 +123,7 @@ function CustomLessonRow({ lesson, say }: { lesson: CustomLesson; say: ShowFeedb
   const { phone } = useScreenKind();
   const { id, text, scene, isStored } = lesson;
   const title = lessonTitle(lesson);
-  // Two versions of a lesson often have the same title, so their buttons need more than that.
-  const name = lesson.sharedId === null ? title : t('{title} (older version)', { title });
+  const name = listedLessonTitle(lesson);
   const edit = (): void => openEditor(lesson);
   const copyLink = (ready: Scene) => (): void => {
     const result = sceneAddress(ready, {});

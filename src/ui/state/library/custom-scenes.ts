@@ -62,6 +62,12 @@ export const isCustomScene = (id: string): boolean => customLesson(id) !== undef
 export const lessonTitle = ({ scene, text, id }: CustomLesson): string =>
   scene === null ? (titleIn(text) ?? id) : sceneTitle(scene);
 
+/** Two versions of a lesson often have the same title, so a list also says which one is older. */
+export function listedLessonTitle(lesson: CustomLesson): string {
+  const title = lessonTitle(lesson);
+  return lesson.sharedId === null ? title : t('{title} (older version)', { title });
+}
+
 const failsToPlay = (text: string): boolean =>
   readLocal('localStorage', FAILING)?.[digestOf(text)] === true;
 

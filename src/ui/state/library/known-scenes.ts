@@ -11,7 +11,13 @@ import { t } from '../../../language/translate.ts';
 import { series } from '../../../projections/state/format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import type { SelectOption } from '../../components/fields.tsx';
-import { customLesson, lessonTitle, mistakeWords, useCustomScenes } from './custom-scenes.ts';
+import {
+  customLesson,
+  lessonTitle,
+  listedLessonTitle,
+  mistakeWords,
+  useCustomScenes,
+} from './custom-scenes.ts';
 
 /** Returns the scene with this id, or an error that lists the known ids. */
 export function sceneNamed(id: string): Read<{ readonly scene: Scene }> {
@@ -55,6 +61,6 @@ export const sceneOptions = (groups: readonly SceneGroup[]): SelectOption[] =>
 
 /** A scene's title, which for a custom lesson also says if it is an older version of another. */
 export function listedTitle(scene: Scene): string {
-  const title = sceneTitle(scene);
-  return customLesson(scene.id)?.sharedId ? t('{title} (older version)', { title }) : title;
+  const custom = customLesson(scene.id);
+  return custom === undefined ? sceneTitle(scene) : listedLessonTitle(custom);
 }
