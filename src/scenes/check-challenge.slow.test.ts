@@ -57,6 +57,15 @@ test('without `then`, a note names the order that also wins', async () => {
   ]);
 });
 
+test('a solution that does not win is told which of its requests failed, and why', async () => {
+  const solution = [['kill zone=east', 'wait 5s', 'pause leader', 'put cart 2']];
+  const scene = zoneChallenge({ solution, allow: ['kill', 'pause', 'put'] });
+  const failed = (await checkScene(scene)).filter(({ ok }) => !ok).map(({ says }) => says);
+  expect(failed).toEqual([
+    expect.stringMatching(/^solution 1: not solved: cart is 2\. .*c1 .*write cart = 2.+\.$/),
+  ]);
+});
+
 test('a wrong way that wins suggests `then`, and gets no note besides', async () => {
   expect(await remarksOn({ goals: UNORDERED, wrong: [WRITE_FIRST] })).toEqual([
     [false, `wrong way 1: solved in 3 actions. ${REMEDY}`],

@@ -5,6 +5,9 @@ import { must } from '../base/assert.ts';
 import { printCommand } from '../lab/commands/print-command.ts';
 import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { paragraph, t } from '../language/translate.ts';
+import type { World } from '../projections/state/world.ts';
+import { endedSentence } from '../projections/topics/clients/outcome-words.ts';
+import type { Micros } from '../tikv/ids.ts';
 import { checkVariations, orderRemedy } from './check-variations.ts';
 import { attemptIn } from './play-attempt.ts';
 import { playScene, type PlayedScene } from './play-scene.ts';
@@ -24,12 +27,15 @@ export async function checkChallenge(
     field: FieldPath,
   ): Promise<SceneFinding> => {
     const played = await playScene(scene);
+    const began = played.lab.world.at;
     const { solved, says } = await attemptIn(played, scene, lines);
-    const remedy =
+    const detail =
       solved && field[0] === 'wrong'
         ? (orderRemedy(scene, played) ?? goalMoments(scene, played))
-        : null;
-    const outcome = remedy === null ? says : paragraph([t('{text}.', { text: says }), remedy]);
+        : !solved && field[0] === 'solution'
+          ? failedRequestWords(played.lab.world, began)
+          : null;
+    const outcome = detail === null ? says : paragraph([t('{text}.', { text: says }), detail]);
     return {
       ok: solved === (field[0] === 'solution'),
       path: ['challenge', ...field],
@@ -61,4 +67,13 @@ function goalMoments(scene: Scene, { lab, referee }: PlayedScene): string {
         : t('“{goal}” was met after `{line}`.', { goal, line: printCommand(cause.command) });
     }),
   );
+}
+
+/** Describes the first request since this moment that did not succeed, or returns null if there is none. */
+function failedRequestWords({ clients }: World, since: Micros): string | null {
+  const [first] = Object.values(clients)
+    .flatMap(({ ended }) => ended)
+    .filter(({ startedAt, outcome }) => startedAt >= since && outcome?.status !== 'ok')
+    .toSorted((a, b) => a.op - b.op);
+  return first?.outcome ? endedSentence(first.client, { ...first, outcome: first.outcome }) : null;
 }
