@@ -82,6 +82,9 @@ test('each side of a partition says what it can do', async () => {
   expect(abilities()).toEqual(['Can go on', 'Can read for now']);
   await runAll(lab, ['wait 4s', 'kill s1', 'wait 4s']);
   expect(abilities()).toEqual(['Can only wait', 'Can only wait']);
+  // A replica answers a stale read alone, so the label must not deny every read.
+  await lab.run('config set resolved-ts.enable true');
+  expect(abilities()).toEqual(['Can’t write', 'Can’t write']);
 });
 
 test('a lesson that hides PD shows every client with its cut links, and PD only while it is down', async () => {

@@ -131,13 +131,14 @@ function abilityOf(
   if (leaders.length > 0 && holds(commitQuorum, LEADER_ALONE, world.broken))
     return { wordings: [t('Goes on anyway')], tone: 'fault' };
   const isLeased = leaders.some((leader) => leaseOf(world, leader, now)?.state === 'valid');
-  if (!isLeased)
+  // Any replica may answer a stale read alone, so reads are denied only while stale reads are off.
+  if (!isLeased && !world.settings['resolved-ts.enable'])
     return {
       wordings: [t('Can’t elect a leader, write or read'), t('Can only wait')],
       tone: 'fault',
     };
   // Without the setting, only a read that asks for the lease is served, so reads are neither promised nor denied.
-  return world.settings['client.lease-reads']
+  return isLeased && world.settings['client.lease-reads']
     ? { wordings: [t('Can only read, until the lease ends'), t('Can read for now')], tone: 'lock' }
     : { wordings: [t('Can’t elect a leader or write'), t('Can’t write')], tone: 'fault' };
 }
