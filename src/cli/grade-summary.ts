@@ -58,7 +58,7 @@ export function listSummary({ outcomes }: Gradebook): string {
   const assigned = outcomes.filter(({ diagnosis }) => diagnosis.kind === 'other-assignment').length;
   const equal = equalRuns(outcomes).filter((names) => names !== '').length;
   const parts = [
-    `${plural(outcomes.length, 'run')}: ${count('solved')} solved`,
+    `${plural(outcomes.length, 'hand-in')}: ${count('solved')} solved`,
     `${count('attempted')} not solved`,
     ...(count('copied') === 0 ? [] : [`${count('copied')} copied`]),
     ...(count('doubtful') === 0 ? [] : [`${count('doubtful')} in doubt`]),

@@ -404,7 +404,7 @@ test('a folder of hand-ins becomes a table', async () => {
   expect(rows[2]).toMatch(/^Ben Kim,Solved,\d of \d,,\d,2,Mia Park,/);
   expect(rows[3]).toMatch(/^carl,Cannot be read,/);
   expect(rows[4]).toMatch(/^dora,Cannot be read,.*larger than 256 MiB/);
-  expect(err).toContain('4 runs: 2 solved');
+  expect(err).toContain('4 hand-ins: 2 solved');
 });
 
 test.each([
