@@ -37,6 +37,8 @@ export interface PictureLine {
   /** The box for the label, which is omitted if it would cover something. */
   readonly label?: Box;
   readonly link?: { readonly from: NodeId; readonly to: NodeId };
+  /** The ends of the exchange that a step of Why tells. */
+  readonly exchange?: Pick<Arrow, 'from' | 'to'>;
 }
 
 /** A message that has already arrived, and is drawn again because the text refers to it. */
@@ -177,5 +179,5 @@ function stepLines(drawn: DrawnCluster, step: ShownStep | null): PictureLine[] {
   if (lane === null) return [];
   const tone = isRefused ? 'fault' : 'replication';
   const look = { tone, mark: 'why', isDashed: !isAnswered } as const;
-  return [{ id: 'why', lane, words: `${step.number} · ${words}`, ...look }];
+  return [{ id: 'why', lane, exchange: { from, to }, words: `${step.number} · ${words}`, ...look }];
 }

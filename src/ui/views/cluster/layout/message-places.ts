@@ -14,7 +14,7 @@ import type { Lane } from '../../../drawing/lane-route.ts';
 import { laneLength, pointOn, progressOf } from '../../../drawing/message-path.ts';
 import { placesInGap } from './gap-places.ts';
 import { boxIn, idOf, LABEL_HEIGHT, type PicturePlan } from './layout.ts';
-import type { DrawnCluster } from './lines.ts';
+import type { DrawnCluster, PictureLine } from './lines.ts';
 import { labelWidth, type Routes } from './routes.ts';
 
 const LABELED_MAX = 6;
@@ -127,13 +127,15 @@ interface Surroundings {
   readonly labels: readonly Box[];
   readonly textBox: Box | undefined;
   readonly isCrowded?: boolean;
+  /** The exchange that a labeled line already tells, so its messages need no words of their own. */
+  readonly told?: PictureLine['exchange'];
 }
 
 export function positionsAt(
   messages: readonly Message[],
   now: Micros,
   routes: Routes,
-  { labels, textBox, isCrowded }: Surroundings,
+  { labels, textBox, isCrowded, told }: Surroundings,
 ) {
   const taken = [...labels];
   // Label each lane only once, because the chunks of a snapshot would all have the same text.
@@ -160,6 +162,7 @@ export function positionsAt(
     const box = isOnText ? { ...usual, x: textBox.x + textBox.width } : usual;
     const hasWords =
       words !== null &&
+      !(flight.from === told?.from && flight.to === told.to) &&
       laneLabels.get(lane) !== words &&
       taken.length < labels.length + LABELED_MAX &&
       (mayCover === true || routes.isClear(box)) &&

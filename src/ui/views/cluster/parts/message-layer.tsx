@@ -101,8 +101,10 @@ export function MessageLayer(props: Props): ReactNode {
     [flights, layout, routes, source, hasNumbers],
   );
   const labels = [...lines.flatMap(({ label }) => label ?? []), ...props.taken];
+  const told = lines.find(({ label, exchange }) => label && exchange)?.exchange;
   const { marks, trails } = useMessageAnimator(
-    (now) => positionsAt(messages, now, routes, { labels, textBox: props.textBox, isCrowded }),
+    (now) =>
+      positionsAt(messages, now, routes, { labels, textBox: props.textBox, isCrowded, told }),
     (positions, parts) => {
       for (const [id, { hasWords, part }] of positions) {
         parts.marks.get(id)?.toggleAttribute('data-worded', hasWords);
