@@ -66,7 +66,7 @@ test('a failure in each kind of part stays contained, and Try again restores the
     WORKER_CONSOLE,
     'manual-',
     'messages-options',
-    'road-',
+    'course-',
     'cluster-dialogs',
   ]);
   const mend = async (name: string, place: Page | Locator): Promise<void> => {
@@ -127,12 +127,12 @@ test('a failure in each kind of part stays contained, and Try again restores the
   });
   await test.step('a screen', async () => {
     const loading = page.getByText('Loading…', { exact: true }).waitFor();
-    await page.route('**/assets/road-*', (route) => loading.then(() => route.fallback()));
+    await page.route('**/assets/course-*', (route) => loading.then(() => route.fallback()));
     await button(page, 'Course').click();
     await loading;
     expect(await savedCluster(page)).toContain('precious');
     await expect(button(page, 'Reload the page')).toHaveCount(0);
-    await mend('road-', page);
+    await mend('course-', page);
     await expect(page.getByRole('button', { name: /^What survives a power cut/ })).toBeVisible();
   });
 });
