@@ -57,8 +57,11 @@ export interface LinkFault {
   readonly words: string;
 }
 
-export const connects = ({ from, to }: LinkFault, a: NodeId, b: NodeId): boolean =>
-  (from === a && to === b) || (from === b && to === a);
+export const connects = (
+  { from, to }: Pick<LinkFault, 'from' | 'to'>,
+  a: NodeId,
+  b: NodeId,
+): boolean => (from === a && to === b) || (from === b && to === a);
 
 export interface StoreGroups {
   readonly heads: readonly StoreHeader[];

@@ -5,6 +5,7 @@ import { t } from '../../../../language/translate.ts';
 import { isRoutine, messageStyle } from '../../../../projections/pictures/cluster/message-style.ts';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
 import { isSending, type Tone } from '../../../../projections/pictures/cluster/parts.ts';
+import { connects } from '../../../../projections/pictures/cluster/store-groups.ts';
 import type { Flight } from '../../../../projections/state/messages.ts';
 import type { World } from '../../../../projections/state/world.ts';
 import { messageLabel } from '../../../../projections/topics/network/message-label.ts';
@@ -162,7 +163,7 @@ export function positionsAt(
     const box = isOnText ? { ...usual, x: textBox.x + textBox.width } : usual;
     const hasWords =
       words !== null &&
-      !(flight.from === told?.from && flight.to === told.to) &&
+      !(told && connects(told, flight.from, flight.to)) &&
       laneLabels.get(lane) !== words &&
       taken.length < labels.length + LABELED_MAX &&
       (mayCover === true || routes.isClear(box)) &&
