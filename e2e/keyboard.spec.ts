@@ -249,7 +249,7 @@ test('focus moves to a heading when the focused control disappears', async ({ pa
   const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
   await page.keyboard.press('Tab');
   await press('Course');
-  await expect(page.getByRole('heading', { name: /^One road/ })).toBeFocused();
+  await expect(page.getByRole('heading', { name: /^Learn TiKV in/ })).toBeFocused();
   await expect(words).toHaveCount(0);
   await press('Workbench');
   await expect(page.locator('.job-headline')).toBeFocused();
@@ -260,7 +260,7 @@ test('focus moves to a heading when the focused control disappears', async ({ pa
 });
 
 for (const [action, heading] of [
-  ['Course', 'h1:has-text("One road")'],
+  ['Course', 'h1:has-text("Learn TiKV in")'],
   ['New cluster', '.job-headline'],
 ] as const)
   test(`focus moves to a heading after ${action}, even if Tab was never pressed`, async ({

@@ -78,7 +78,7 @@ const ROAD: readonly ScreenState[] = [
   {
     name: 'For operators',
     async open(reader) {
-      await reader.page.keyboard.press('Escape');
+      await button(reader, 'Course').click();
       await button(reader, 'For operators').click();
     },
     shows: '.door',
