@@ -5,7 +5,7 @@ import { textWidth } from '../../../../language/text-width.ts';
 import type { CardModel } from '../../../../projections/pictures/cluster/cards.ts';
 import type { StoreHeader } from '../../../../projections/pictures/cluster/store-groups.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
-import { centreOf, type Box, type Point } from '../../../drawing/geometry.ts';
+import { centreOf, grown, type Box, type Point } from '../../../drawing/geometry.ts';
 import type { Lane } from '../../../drawing/lane-route.ts';
 import {
   boxIn,
@@ -17,6 +17,7 @@ import {
   type PicturePlan,
 } from '../layout/layout.ts';
 import { bottomOf, curveThrough, routesAlong, steppedPath, type Routes } from '../layout/routes.ts';
+import { logSpaceOf } from './card-columns.ts';
 import { cardSpace, ROW_INSET } from './card-space.ts';
 import { COLUMN_HEAD } from './grid-layout.ts';
 import { expectsNote, notePlace } from './note-place.ts';
@@ -48,6 +49,17 @@ function textsOf(layout: Layout, card: CardModel): Box[] {
     ...tiles,
     { x: x + note.x, y: y + centreOf(note).y - height / 2, width: note.width, height },
   ];
+}
+
+/** The middle of each named entry in a card's log. A short pill passes between those, but a long one would hide them. */
+function entriesOf(layout: Layout, card: CardModel): Box[] {
+  const { x, log, cellWidth, isLogNamed } = logSpaceOf(layout, card);
+  if (!isLogNamed) return [];
+  const y = boxIn(layout.boxes, idOf.card(card)).y + log.y;
+  return card.log.flatMap(({ state }, place) => {
+    const cell = { x: x + log.x + place * cellWidth, y, width: cellWidth, height: log.height };
+    return state === 'missing' ? [] : grown(cell, -cellWidth / 4, -4);
+  });
 }
 
 /** On a phone, a store's fault is written on the lower edge of its row, where the pills wait. */
@@ -148,7 +160,10 @@ export function gridRoutes(layout: Layout, heads: readonly StoreHeader[]): Route
     // Left of the first column, a label may also reach in between the stores' names.
     .filter(({ gutter }, i) => gutter >= (i === 0 ? 1 : 60))
     .map(({ x, gutter }) => ({ ...first, x: x - gutter, width: gutter }));
-  const texts = [...cards.flatMap((card) => textsOf(layout, card)), ...edgeRemarks(layout, heads)];
+  const texts = [
+    ...cards.flatMap((card) => [...textsOf(layout, card), ...entriesOf(layout, card)]),
+    ...edgeRemarks(layout, heads),
+  ];
   return routesAlong(
     plan,
     { between, link, texts },

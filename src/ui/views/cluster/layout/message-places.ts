@@ -80,7 +80,7 @@ interface Message {
   readonly mayCover?: boolean;
   /** The pill's places in the gaps between the rows that it passes. Where it would cover a card, it moves to the nearest. */
   readonly gaps?: readonly Gap[];
-  /** Whether the pill may cover a card wherever it hides no tile or note. */
+  /** Whether the pill may cover a card wherever it hides no tile, note or log entry. */
   readonly hasFreeWay?: boolean;
 }
 

@@ -22,7 +22,7 @@ interface Paths {
   ) => Lane | null;
   /** The path of the link itself. In the grid, it is an arc between two stores' names. */
   readonly link: (from: NodeId, to: NodeId) => Lane | null;
-  /** The tiles and notes, which a pill avoids even where it has to cover a card. */
+  /** The tiles, notes and log entries, which a pill avoids even where it has to cover a card. */
   readonly texts?: readonly Box[];
 }
 
