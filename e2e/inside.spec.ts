@@ -86,10 +86,11 @@ test('rows shown as on disk match IndexedDB, when idle and after a kill @ci', as
   await expect(unsynced).toHaveCount(0);
   expect(await drawnOnDisk(page)).toEqual(await storedOnS2(page));
   expect(await drawnOnDisk(page)).toEqual(atRest);
-  await page.getByRole('button', { name: 'Go back one event' }).click();
-  // When the client got its answer, S2 was running and had not applied the entry yet.
-  await expect(inside).toContainText('follower of S3');
   await expect(inside.getByRole('button', { name: /eve = 6 on disk/ })).toBeVisible();
+  await page.getByRole('button', { name: 'Go back one event' }).click();
+  // Just before the kill, S2 had applied the entry, but had not synced its row.
+  await expect(unsynced).toContainText(/^eve @\d+6/);
+  await expect(inside.getByRole('button', { name: /eve = 6 applied/ })).toBeVisible();
   await page.keyboard.press('End');
 
   await inside.getByRole('button', { name: 'S3' }).click();
