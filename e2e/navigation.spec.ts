@@ -94,14 +94,17 @@ test('a challenge keeps its progress and goal checks while another scene is play
   await expect(page.getByText('0 of 4 actions')).toBeVisible();
   await run(page, 'pause s3');
   await expect(page.getByText('1 of 4 actions')).toBeVisible();
+  const entries = () => page.evaluate(() => history.length);
+  const before = await entries();
   await openItem(page, 'one-map');
+  const distance = (await entries()) - before;
   // Navigate away from the lesson in the middle of a step.
   await page.locator('.scene-next').click();
-  await page.evaluate(() => history.go(-2));
+  await page.evaluate((by) => history.go(-by), distance);
   await expect(page.getByText('1 of 4 actions')).toBeVisible();
   await run(page, 'pause s2');
   await expect(page.getByText('2 of 4 actions')).toBeVisible();
-  await page.evaluate(() => history.go(2));
+  await page.evaluate((by) => history.go(by), distance);
   await expect(page.locator('.challenge')).toBeHidden();
   await expect(page).toHaveURL(/scene=one-map&step=2/);
 });

@@ -5,7 +5,7 @@ import { expect, type Page } from './test.ts';
 export async function expectPictureInHelp(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Help', exact: true }).click();
   const contents = page.getByRole('navigation', { name: 'Contents' });
-  await contents.getByRole('link', { name: 'Figures' }).click();
+  await contents.getByRole('link', { name: 'Views' }).click();
   await contents.getByRole('link', { name: 'Race', exact: true }).click();
   const picture = page.getByRole('img', { name: /^Two clients read ann/ });
   // If the reserved size were wrong, the text would jump when a picture arrives.
