@@ -74,6 +74,8 @@ for (const [mode, words] of [
       await page.keyboard.press('PageDown');
       await expect(shown).toContainText(sentence, { timeout: 30_000 });
     }
+    // While the last step plays, an embed shows Loom's headline, which also says that nothing is lost.
+    await expect(page.locator('[data-phase=standing]')).toBeVisible();
     expect(await hashIn(page)).toBe(await hashOfRun());
 
     await serve(page, 'say Ready.\nexpect now < 0');
