@@ -76,7 +76,10 @@ try {
   for (const [name, lines] of Object.entries(FIXTURES)) {
     writeFileSync(script, `seed 7\n${lines.join('\n')}\n`);
     const files = `--mermaid "${mermaid}" --perfetto "${trace}" --trace "${journal}"`;
-    execSync(`npm run --silent lab -- run "${script}" --quiet ${files}`, { cwd: root });
+    // The lines must not wait, because the first run ends with a write under way.
+    execSync(`npm run --silent lab -- run "${script}" --quiet --manual-time ${files}`, {
+      cwd: root,
+    });
 
     await check(`${name}: Mermaid reads each line as one message or note`, async () => {
       const text = readFileSync(mermaid, 'utf8');
