@@ -1,6 +1,7 @@
 // Generates temporary overloads from a seed, and measures the cluster's throughput afterward.
 
 import { newRng, pick } from '../../../base/rng.ts';
+import { dialectOf, meaningsOfEdition } from '../../../lab/dialects/meanings.ts';
 import { startInMemory } from '../../../lab/in-memory/in-memory.ts';
 import { TRAFFIC_CLUSTER } from '../../../projections/topics/traffic/traffic-cluster.ts';
 import type { SettingChanges } from '../../../tikv/config.ts';
@@ -70,6 +71,8 @@ export async function successesAfter(
   const lab = await startInMemory({
     seed,
     ...(edition !== undefined && { edition }),
+    // The raw load and the transactions use the same names.
+    dialect: dialectOf(meaningsOfEdition(edition), { api: 'raw' }),
     cluster: { clients: 3, settings: { ...TRAFFIC_CLUSTER.settings, ...settings } },
     lab: { loom: 'test', build: 'test', paced: true },
     onRecords: (records) => {
