@@ -62,8 +62,12 @@ test('a solution that does not win is told which of its requests failed, and why
   const scene = zoneChallenge({ solution, allow: ['kill', 'pause', 'put'] });
   const failed = (await checkScene(scene)).filter(({ ok }) => !ok).map(({ says }) => says);
   expect(failed).toEqual([
-    expect.stringMatching(/^solution 1: not solved: cart is 2\. .*c1 .*write cart = 2.+\.$/),
+    expect.stringMatching(
+      /^solution 1: not solved: cart is 2\. .*c1 .*write cart = 2.+`api: txn`\.$/,
+    ),
   ]);
+  const mended = zoneChallenge({ solution, allow: ['kill', 'pause', 'put'] }, { api: 'txn' });
+  expect((await checkScene(mended)).filter(({ ok }) => !ok)).toEqual([]);
 });
 
 test('a wrong way that wins suggests `then`, and gets no note besides', async () => {

@@ -5,12 +5,13 @@ import { must } from '../base/assert.ts';
 import { printCommand } from '../lab/commands/print-command.ts';
 import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { paragraph, t } from '../language/translate.ts';
-import type { World } from '../projections/state/world.ts';
 import { endedSentence } from '../projections/topics/clients/outcome-words.ts';
+import { spaceOfRequest } from '../tikv/client/request.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { checkVariations, orderRemedy } from './check-variations.ts';
 import { attemptIn } from './play-attempt.ts';
 import { playScene, type PlayedScene } from './play-scene.ts';
+import { hasChoices } from './scene-dialect.ts';
 import type { Scene } from './scene-format.ts';
 import type { SceneFinding } from './scene-warnings.ts';
 import { sceneText } from './scene-words.ts';
@@ -33,7 +34,7 @@ export async function checkChallenge(
       solved && field[0] === 'wrong'
         ? (orderRemedy(scene, played) ?? goalMoments(scene, played))
         : !solved && field[0] === 'solution'
-          ? failedRequestWords(played.lab.world, began)
+          ? failedRequestWords(scene, played, began)
           : null;
     const outcome = detail === null ? says : paragraph([t('{text}.', { text: says }), detail]);
     return {
@@ -70,10 +71,18 @@ function goalMoments(scene: Scene, { lab, referee }: PlayedScene): string {
 }
 
 /** Describes the first request since this moment that did not succeed, or returns null if there is none. */
-function failedRequestWords({ clients }: World, since: Micros): string | null {
-  const [first] = Object.values(clients)
+function failedRequestWords(scene: Scene, { lab }: PlayedScene, since: Micros): string | null {
+  const [first] = Object.values(lab.world.clients)
     .flatMap(({ ended }) => ended)
     .filter(({ startedAt, outcome }) => startedAt >= since && outcome?.status !== 'ok')
     .toSorted((a, b) => a.op - b.op);
-  return first?.outcome ? endedSentence(first.client, { ...first, outcome: first.outcome }) : null;
+  if (!first?.outcome) return null;
+  const { client, request, outcome } = first;
+  const isLostRawWrite = outcome.status === 'undetermined' && spaceOfRequest(request) === 'raw';
+  return paragraph([
+    endedSentence(client, { ...first, outcome }),
+    isLostRawWrite && hasChoices(scene) && scene.api === undefined
+      ? t('A raw write is not sent twice. For writes that try another store, add `api: txn`.')
+      : null,
+  ]);
 }
