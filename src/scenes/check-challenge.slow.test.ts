@@ -58,15 +58,17 @@ test('without `then`, a note names the order that also wins', async () => {
 });
 
 test('a solution that does not win is told which of its requests failed, and why', async () => {
-  const solution = [['kill zone=east', 'wait 5s', 'pause leader', 'put cart 2']];
-  const scene = zoneChallenge({ solution, allow: ['kill', 'pause', 'put'] });
-  const failed = (await checkScene(scene)).filter(({ ok }) => !ok).map(({ says }) => says);
+  const solution = [['pause leader', 'put cart 2']];
+  const challenge = { goals: [CART_IS_2], solution, allow: ['pause', 'put'] };
+  const failed = (await checkScene(zoneChallenge(challenge)))
+    .filter(({ ok }) => !ok)
+    .map(({ says }) => says);
   expect(failed).toEqual([
     expect.stringMatching(
       /^solution 1: not solved: cart is 2\. .*c1 .*write cart = 2.+`api: txn`\.$/,
     ),
   ]);
-  const mended = zoneChallenge({ solution, allow: ['kill', 'pause', 'put'] }, { api: 'txn' });
+  const mended = zoneChallenge(challenge, { api: 'txn' });
   expect((await checkScene(mended)).filter(({ ok }) => !ok)).toEqual([]);
 });
 
