@@ -1,9 +1,13 @@
-// Predicts a script's reads with a plain map that knows nothing of kinds of keys. It sees only what clients ask and
+// Predicts a script's reads with a plain map that holds both kinds of keys as one. It sees only what clients ask and
 // what they are told. A write that is under way, or whose outcome is unknown, adds a value that a read may return.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import type { ClientOutcome, ClientRequest } from '../../../tikv/client/request.ts';
+import {
+  spaceOfRequest,
+  type ClientOutcome,
+  type ClientRequest,
+} from '../../../tikv/client/request.ts';
 
 type Value = Bytes | null;
 type Writes = Map<Bytes, Value>;
@@ -63,6 +67,9 @@ export class PlainMap {
       if ((window.get(key)?.size ?? 0) > 2) this.#doubtful.set(-op, new Map([[key, earlier]]));
       this.#values.set(key, value);
     }
+    // A raw key has no versions, so once it is deleted, earlier snapshots lack it too.
+    if (request.type === 'delete' && spaceOfRequest(request) === 'raw')
+      for (const { snapshot } of this.#transactions.values()) snapshot.get(request.key)?.add(null);
     const txn = request.type.startsWith('txn-') ? this.#transactions.get(client) : undefined;
     const possible = txn?.snapshot ?? window;
     for (const [key, value] of readsOf(request, outcome.result, [...possible.keys()])) {

@@ -223,7 +223,8 @@ export class StepsTruth {
       const lock = stored.locks.findLast(
         (each) => each.key === key && each.startTs === txn.startTs && each.n < endN,
       );
-      return [stored.newestBefore(key, lock?.n ?? 0)];
+      // Read committed does not lock a missing key, so no lock tells when during the statement it was read.
+      return (lock === undefined ? [n, endN] : [lock.n]).map((at) => stored.newestBefore(key, at));
     }
     const reads = stored.reads.filter((read) => read.key === key && read.n < endN);
     const readTs = statement.readTs ?? txn.startTs;
