@@ -14,12 +14,14 @@ import {
 import { isIdle } from '../../projections/explanations/actions/obstacles.ts';
 import { endedSentence } from '../../projections/topics/clients/outcome-words.ts';
 import {
+  leaderOf,
   openOperations,
   operation,
   replicasOf,
 } from '../../projections/topics/cluster/selectors.ts';
 import { duration } from '../../projections/state/format.ts';
 import { SETUP_TXN } from '../../projections/state/samples.ts';
+import type { World } from '../../projections/state/world.ts';
 import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
 import type { Command } from '../../sim/command.ts';
 import { opensWithSamples, type Mark, type StepMark } from '../../sim/mark.ts';
@@ -161,7 +163,7 @@ class ActionRun {
         if (command.type === waits?.before)
           await this.#waitFor(() => waits.until(this.#lab.world), FAST_POLL);
         const role = roleIn(plan, command, this.#lab.edition);
-        const issued = await this.#issue(command, role);
+        const issued = await this.#issue(toPresentLeader(this.#lab.world, command), role);
         if (role !== 'setup') answer = issued;
       }
       if (plan.settles) await settleInTurn(this.#lab, STEP_WITHIN);
@@ -332,6 +334,12 @@ class ActionRun {
     );
   }
 }
+
+/** PD may move a leader while an action prepares its keys, and the leader that the plan names would refuse to compact. */
+const toPresentLeader = (world: World, command: Command): Command =>
+  command.type === 'admin' && command.request.type === 'compact-log'
+    ? { ...command, node: leaderOf(world, command.region)?.store ?? command.node }
+    : command;
 
 /** The first engine version that tags setting changes as setup. Scripts for older versions must record exactly as before. */
 const SETTINGS_ARE_SETUP_FROM = 5;
