@@ -72,6 +72,9 @@ test.each(everyNth(7, CASES))(
     if (victim === 'c1') expect(ending?.kind).toBe('abandoned');
     else if (victim === 'pd1')
       expect(narrationText(ending)).toMatch(/^(Both changed|c1 could not move).*PD/);
+    // After its commit, the transfer needs only joe's leader, so the election for ann outlasts it.
+    else if (step === 'committed' && victim === 's1' && leader === 's2')
+      expect(ending?.kind).toBe('taken-over');
     else expect(narrationText(ending)).toMatch(/^Both changed\. No money is lost\. \/ .*S\d/);
   },
 );
