@@ -98,7 +98,7 @@ async function openChallenge(page: Page, scene: SceneSource): Promise<void> {
   await expect(page.locator('.challenge-tools')).toBeVisible();
   // A challenge starts its own clock, so the sweep stops it at an arbitrary moment. A message may then be anywhere on its
   // way, and where that has no free space, its label is meant to pass over other text.
-  await page.addStyleTag({ content: '.flight-mark { display: none }' });
+  await page.addStyleTag({ content: '.flight-mark .pill { visibility: hidden }' });
 }
 
 async function checkScene(page: Page, scene: SceneSource): Promise<void> {
